@@ -205,7 +205,8 @@ public final class Console implements WebPages {
             case "activity" -> reports.activity(server.activity(parameters.measure()), parameters.measure(), caller);
             case "clients" -> reports.clients(entered(visit), parameters.text("filter", ""), caller);
             case "story" -> reports.story(entered(visit), parameters.session(), caller);
-            case "history" -> reports.history(entered(visit), parameters, caller);
+            case "history" -> reports.history(entered(visit), parameters, false, caller);
+            case "deletes" -> reports.history(entered(visit), parameters, true, caller);
             case "sessions" -> CompletableFuture.completedFuture(server.sessions(parameters.text("filter", "")));
             case "session" -> CompletableFuture.completedFuture(server.session(parameters.session()));
             case "limits" -> CompletableFuture.completedFuture(Map.of("bodyBytesMax", importBytesMax));

@@ -6,6 +6,7 @@ import io.paddock.common.AuthId;
 import io.paddock.server.admin.console.members.Caller;
 import io.paddock.server.admin.console.members.MemberQueries;
 import io.paddock.server.admin.console.members.MemberQueries.Reply;
+import io.paddock.server.admin.history.DeleteSeries;
 import io.paddock.server.admin.history.HistoryClients;
 import io.paddock.server.admin.history.HistoryService;
 import io.paddock.server.admin.sessions.SessionCommands;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +49,8 @@ record EnsembleReports(
 
     /** Of each server. A filter searches {@link SessionCommands#LIMIT_MAX} sessions. */
     private static final int SESSIONS_MAX = 1_000;
+
+    private static final int SERIES_MAX = 20;
 
     /** Adds the responses of the other servers, which the page merges. */
     CompletableFuture<Map<String, Object>> activity(Map<String, Object> own, String by, Caller caller) {
@@ -125,14 +129,35 @@ record EnsembleReports(
     }
 
     /** This server's log has all changes, but only the server of a client knows its address and identity. */
-    CompletableFuture<Map<String, Object>> history(Visit visit, Parameters parameters, Caller caller) {
+    CompletableFuture<Map<String, Object>> history(
+            Visit visit, Parameters parameters, boolean asSeries, Caller caller) {
         return authorized(
                 visit,
                 caller,
-                () -> search(parameters, caller)
+                () -> (asSeries
+                                ? series(parameters, new DeleteSeries(SERIES_MAX), new LinkedHashSet<>(), caller)
+                                : search(parameters, caller))
                         .thenComposeAsync(
                                 page -> withClients(page, caller),
                                 caller.connection().eventLoop()));
+    }
+
+    /** Reads all pages. Other searches can run between two of them. */
+    private CompletableFuture<Map<String, Object>> series(
+            Parameters parameters, DeleteSeries series, Set<Object> gaps, Caller caller) {
+        Map<String, List<String>> query = new LinkedHashMap<>(parameters.map());
+        DeleteSeries.PARAMETERS.forEach((name, value) -> query.put(name, List.of(value)));
+        return search(new Parameters(query), caller).thenCompose(page -> {
+            HistoryClients.changesOf(page).forEach(series::add);
+            gaps.addAll((List<?>) page.get("gaps"));
+            if (page.get("next") instanceof String next) {
+                query.put("before", List.of(next));
+                return series(new Parameters(query), series, gaps, caller);
+            }
+            page.putAll(series.finish());
+            page.put("gaps", List.copyOf(gaps));
+            return CompletableFuture.completedFuture(page);
+        });
     }
 
     /** The search ends when the page closes its connection. */

@@ -42,7 +42,6 @@ final class PageFiles {
             Map.entry("table.js", SCRIPT),
             Map.entry("story.js", SCRIPT),
             Map.entry("history.js", SCRIPT),
-            Map.entry("restore-hint.js", SCRIPT),
             Map.entry("plot.js", SCRIPT));
 
     /** Nothing but these files, no frame around them, and no text that becomes a program. */

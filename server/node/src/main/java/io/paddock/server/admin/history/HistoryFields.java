@@ -5,39 +5,59 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.history.HistoryPage;
 import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.Operation;
+import io.paddock.server.storage.history.Position;
 import io.paddock.server.storage.history.ZnodeChange;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
 
-/** Turns a page of changes into the fields of a JSON response. Binary data is never included, because its password hashes could not be masked. */
+/** Turns a page of changes into the fields of a JSON response. Of binary data it includes only the parts that changed. */
 public final class HistoryFields {
 
     /** The cause of a change, until a session journal tells a close from an expiry. */
     static final String SESSION_ENDED = "session_ended";
 
-    /** Each line of a diff is an object, so values with more lines get no diff. */
+    /** Each line of a diff is an object, so values with more lines get only excerpts. */
     private static final int DIFF_LINES_MAX = 20_000;
 
-    /** The same for all diffs of a page. */
-    private static final int PAGE_DIFF_LINES_MAX = 100_000;
+    /** A page ends early once its diffs take this much heap. */
+    private static final int PAGE_DIFF_BYTES_MAX = 4 << 20;
 
-    private int diffLines;
+    private static final int LINE_OBJECT_BYTES = 40;
+    private static final int INFLATED_BYTES_MAX = 1 << 20;
+    private static final int PAGE_INFLATED_BYTES_MAX = 32 << 20;
+
+    private long diffBytes;
+    private long inflatedBytes;
 
     private HistoryFields() {}
 
     public static Map<String, Object> of(HistoryQuery query, HistoryPage page) {
-        HistoryFields changes = new HistoryFields();
+        HistoryFields work = new HistoryFields();
+        List<Map<String, Object>> changes = new ArrayList<>();
+        Position next = page.next();
+        for (ZnodeChange change : page.changes()) {
+            if (work.diffBytes > PAGE_DIFF_BYTES_MAX || work.inflatedBytes > PAGE_INFLATED_BYTES_MAX) {
+                next = page.changes().get(changes.size() - 1).position();
+                break;
+            }
+            changes.add(work.change(change));
+        }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", query.path().toString());
         fields.put("recursive", query.recursive());
         fields.put("oldest", page.oldest() == null ? null : oldest(page.oldest()));
-        fields.put("changes", page.changes().stream().map(changes::change).toList());
-        fields.put("next", page.next() == null ? null : page.next().toString());
+        fields.put("changes", changes);
+        fields.put("next", next == null ? null : next.toString());
         fields.put("gaps", page.gaps().stream().map(HistoryFields::gap).toList());
         fields.put("warnings", page.warnings());
         fields.put("transactions", page.transactions());
@@ -75,18 +95,66 @@ public final class HistoryFields {
         }
         String after = putValue(fields, "value", change.after().value());
         String before = putValue(fields, "previous", change.before().value());
-        if (before != null && after != null && diffLines < PAGE_DIFF_LINES_MAX && isShort(before) && isShort(after)) {
+        if (isShort(before) && isShort(after)) {
             List<String> diff = TextDiff.between(before, after);
-            diffLines += diff.size();
-            fields.put("diff", diff);
+            List<String> focused = TextDiff.focus(diff);
+            putLines(fields, "diff", diff);
+            putLines(fields, "excerpts", focused.equals(diff) ? null : focused);
+        } else if (change.before().value() != null) {
+            putLines(
+                    fields,
+                    "excerpts",
+                    excerpts(
+                            content(change.before().value()),
+                            content(change.after().value())));
         }
         putAcl(fields, "acl", change.after().acl());
         putAcl(fields, "previous_acl", change.before().acl());
         return fields;
     }
 
+    private void putLines(Map<String, Object> fields, String name, List<String> lines) {
+        if (lines != null) {
+            fields.put(name, lines);
+            lines.forEach(line -> diffBytes += LINE_OBJECT_BYTES + line.length());
+        }
+    }
+
+    private static List<String> excerpts(byte[] before, byte[] after) {
+        if (before == null || after == null) {
+            return null;
+        }
+        String from = textOf(before);
+        String to = textOf(after);
+        if (from == null || to == null) {
+            return TextDiff.excerpts(
+                    PasswordHashes.mask(new String(before, StandardCharsets.ISO_8859_1)),
+                    PasswordHashes.mask(new String(after, StandardCharsets.ISO_8859_1)),
+                    true);
+        }
+        return isShort(from) && isShort(to)
+                ? TextDiff.focus(TextDiff.between(from, to))
+                : TextDiff.excerpts(from, to, false);
+    }
+
+    /** Returns the bytes, decompressed if they are gzip, or null if they are too many. */
+    private byte[] content(ZnodeChange.Value value) {
+        byte[] bytes = value.bytes();
+        if (bytes == null || bytes.length < 2 || bytes[0] != 0x1f || bytes[1] != (byte) 0x8b) {
+            return bytes;
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+            byte[] inflated = in.readNBytes(INFLATED_BYTES_MAX + 1);
+            inflatedBytes += inflated.length;
+            return inflated.length > INFLATED_BYTES_MAX ? null : inflated;
+        } catch (IOException | StackOverflowError corrupt) { // The JDK recurses for each empty gzip member.
+            inflatedBytes += INFLATED_BYTES_MAX;
+            return bytes;
+        }
+    }
+
     private static boolean isShort(String text) {
-        return text.chars().filter(c -> c == '\n').count() <= DIFF_LINES_MAX;
+        return text != null && text.chars().filter(c -> c == '\n').count() <= DIFF_LINES_MAX;
     }
 
     private static String cause(ZnodeChange change) {

@@ -22,7 +22,7 @@ public final class HistoryParameters {
     public static final int DEFAULT_LIMIT = 100;
 
     private static final List<String> NAMES =
-            List.of("path", "recursive", "since", "until", "zone", "session", "op", "limit", "before");
+            List.of("path", "recursive", "since", "until", "zone", "session", "op", "routine", "limit", "before");
 
     private static final String ZXID = "a zxid, such as 0x100000007";
 
@@ -44,6 +44,7 @@ public final class HistoryParameters {
                 time(parameters, "until", Long.MAX_VALUE),
                 read(parameters, "session", null, HistoryParameters::id, "a session id, such as 0x1000a2b3c0001"),
                 read(parameters, "op", EnumSet.allOf(Operation.class), HistoryParameters::operations, operations),
+                read(parameters, "routine", true, HistoryParameters::bool, "true or false"),
                 read(parameters, "before", Position.END, HistoryParameters::position, ZXID),
                 read(parameters, "limit", DEFAULT_LIMIT, Integer::valueOf, "1 to " + HistoryQuery.LIMIT_MAX));
     }

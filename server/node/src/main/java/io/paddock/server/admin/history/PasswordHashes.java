@@ -7,23 +7,21 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Security;
 import java.util.Base64;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Replaces the password hash of a digest id with {@code x}, as {@code getAcl} does for a client without admin permission. */
 final class PasswordHashes {
 
-    /** Base64 after a colon. JSON writers may escape a slash or an equals sign. In a path, a slash may follow. */
+    /** Base64 after a colon, unless its label says that it is something else. JSON writers may escape a slash or an equals sign. */
     private static final Pattern CANDIDATE =
-            Pattern.compile(":((?:[A-Za-z0-9+/]|\\\\/){22,86}+(?:=|\\\\u003[dD]){0,2}+)(?![A-Za-z0-9+=])");
+            Pattern.compile(":(?<!(?<![\\w:-])(?i:sha-?\\d{1,3}|md5|base64|checksum|etag|uuid):)"
+                    + "((?:[A-Za-z0-9+/]|\\\\/){22,86}+(?:=|\\\\u003[dD]){0,2}+)(?=([A-Za-z0-9+])?)");
 
-    /** The lengths of MD5, SHA-1, and SHA-2 and SHA-3 with 224, 256 and 512 bits. All end with padding. */
-    private static final Set<Integer> PADDED_LENGTHS = Set.of(24, 28, 40, 44, 88);
-
-    private static final int SHA_384_LENGTH = 64;
-
-    /** Such as the digest of a container image, which has the length of a SHA-384 in Base64. */
-    private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]+");
+    /** MD5, SHA-1, and SHA-2 and SHA-3 with 224, 256, 384 and 512 bits, with the padding and the zero bits that Base64 gives them. */
+    private static final Pattern HASH =
+            Pattern.compile("([^=]{21}|[^=]{37}|[^=]{85})[AQgw]==|([^=]{26}|[^=]{42})[AEIMQUYcgkosw048]=|[^=]{64}");
 
     private static final Set<String> ALGORITHMS = Security.getAlgorithms("MessageDigest");
 
@@ -63,13 +61,17 @@ final class PasswordHashes {
     static String mask(String text) {
         return CANDIDATE
                 .matcher(text)
-                .replaceAll(found -> isHash(found.group(1)) ? ":x" : Matcher.quoteReplacement(found.group()));
+                .replaceAll(found -> isHash(found) ? ":x" : Matcher.quoteReplacement(found.group()));
     }
 
-    private static boolean isHash(String escaped) {
-        String hash = escaped.replace("\\/", "/").replace("\\u003d", "=").replace("\\u003D", "=");
-        return hash.endsWith("=")
-                ? PADDED_LENGTHS.contains(hash.length())
-                : hash.length() == SHA_384_LENGTH && !HEX.matcher(hash).matches();
+    private static boolean isHash(MatchResult candidate) {
+        String hash =
+                candidate.group(1).replace("\\/", "/").replace("\\u003d", "=").replace("\\u003D", "=");
+        // A URL, a path or a hex number can have the same form. A hash has 40 % capitals, and as many small letters.
+        boolean doubtful = !hash.endsWith("=") || hash.startsWith("//") || candidate.group(2) != null;
+        int rarerCase = Math.min(
+                hash.replaceAll("[^A-Z]", "").length(),
+                hash.replaceAll("[^a-z]", "").length());
+        return HASH.matcher(hash).matches() && (!doubtful || rarerCase >= hash.length() / 7);
     }
 }

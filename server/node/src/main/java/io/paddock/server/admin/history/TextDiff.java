@@ -2,18 +2,28 @@ package io.paddock.server.admin.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Compares two texts line by line, and writes the hunks of a unified diff.
+ * Compares two texts line by line, and writes the hunks of a unified diff. Long lines and binary values are compared character by character.
  *
- * <p>Clients choose the texts and a server does the work, so the work is limited: this is Myers's algorithm with at most {@link #EDITS_MAX} edits.
- * Beyond that, the diff replaces everything between the common first and last lines.
+ * <p>Clients choose the texts and a server does the work, so the work is limited: this is Myers's algorithm with at most {@link #EDITS_MAX} edits,
+ * and steps in proportion to the length. Beyond that, the diff replaces everything between the common first and last lines.
  */
-final class TextDiff {
+public final class TextDiff {
 
-    private static final int EDITS_MAX = 200;
+    private static final int EDITS_MAX = 1_000;
     private static final int CONTEXT_LINES = 3;
+    private static final int CONTEXT_CHARS = 30;
+    private static final int LONG_LINE_CHARS = 200;
+    private static final int EXCERPT_CHARS_MAX = 1_500;
+
+    private interface Equality {
+        boolean at(int fromIndex, int toIndex);
+    }
+
+    private record Hunk(String marks, int fromStart, int fromEnd, int toStart, int toEnd) {}
 
     private TextDiff() {}
 
@@ -23,17 +33,82 @@ final class TextDiff {
         boolean terminated = (before.isEmpty() || before.endsWith("\n")) && (after.isEmpty() || after.endsWith("\n"));
         List<String> from = lines(before, terminated);
         List<String> to = lines(after, terminated);
-        int shorter = Math.min(from.size(), to.size());
+        String marks = marks(from.size(), to.size(), (x, y) -> from.get(x).equals(to.get(y)));
+        List<String> diff = new ArrayList<>();
+        for (Hunk hunk : hunks(marks, CONTEXT_LINES)) {
+            int x = hunk.fromStart;
+            int y = hunk.toStart;
+            diff.add("@@ -" + range(x, hunk.fromEnd) + " +" + range(y, hunk.toEnd) + " @@");
+            for (int i = 0; i < hunk.marks.length(); i++) {
+                char mark = hunk.marks.charAt(i);
+                diff.add(mark + (mark == '+' ? to.get(y) : from.get(x)));
+                x += mark == '+' ? 0 : 1;
+                y += mark == '-' ? 0 : 1;
+            }
+        }
+        return diff;
+    }
+
+    /** Returns the diff with excerpts in the place of long lines that have changed. */
+    public static List<String> focus(List<String> diff) {
+        List<String> focused = new ArrayList<>();
+        for (int at = 0; at < diff.size(); ) {
+            List<String> removed = linesMarked("-", diff, at);
+            List<String> added = linesMarked("+", diff, at + removed.size());
+            List<String> run = diff.subList(at, at + Math.max(1, removed.size() + added.size()));
+            boolean isPlain = removed.isEmpty()
+                    || added.isEmpty()
+                    || run.stream().allMatch(line -> line.length() <= LONG_LINE_CHARS);
+            focused.addAll(isPlain ? run : excerpts(String.join("\n", removed), String.join("\n", added), false));
+            at += run.size();
+        }
+        return focused;
+    }
+
+    private static List<String> linesMarked(String mark, List<String> diff, int from) {
+        return diff.subList(from, diff.size()).stream()
+                .takeWhile(line -> line.startsWith(mark))
+                .map(line -> line.substring(1))
+                .toList();
+    }
+
+    /** Returns a removed and an added line for each place that differs. A binary value has one character for each byte. */
+    static List<String> excerpts(String before, String after, boolean binary) {
+        String marks = marks(before.length(), after.length(), (x, y) -> before.charAt(x) == after.charAt(y));
+        List<String> lines = new ArrayList<>();
+        for (Hunk hunk : hunks(marks, CONTEXT_CHARS)) {
+            lines.add("-" + excerpt(before, hunk.fromStart, hunk.fromEnd, binary));
+            lines.add("+" + excerpt(after, hunk.toStart, hunk.toEnd, binary));
+        }
+        return lines;
+    }
+
+    private static String excerpt(String text, int start, int end, boolean binary) {
+        StringBuilder shown = new StringBuilder(start > 0 ? "..." : "");
+        int stop = Math.min(end, start + EXCERPT_CHARS_MAX);
+        for (int c : text.substring(start, stop).codePoints().toArray()) {
+            if (c < ' ' || (binary && (c > '~' || c == '\\'))) {
+                shown.append("\\x").append(HexFormat.of().toHexDigits((byte) c));
+            } else if (Character.getType(c) != Character.SURROGATE) { // The cut may have split a pair.
+                shown.appendCodePoint(c);
+            }
+        }
+        return shown + (stop < end ? "... (" + (end - stop) + " more may differ)" : end < text.length() ? "..." : "");
+    }
+
+    private static String marks(int fromSize, int toSize, Equality equal) {
+        int shorter = Math.min(fromSize, toSize);
         int head = 0;
-        while (head < shorter && from.get(head).equals(to.get(head))) {
+        while (head < shorter && equal.at(head, head)) {
             head++;
         }
         int tail = 0;
-        while (head + tail < shorter && from.get(from.size() - 1 - tail).equals(to.get(to.size() - 1 - tail))) {
+        while (head + tail < shorter && equal.at(fromSize - 1 - tail, toSize - 1 - tail)) {
             tail++;
         }
-        String middle = edits(from.subList(head, from.size() - tail), to.subList(head, to.size() - tail));
-        return hunks(" ".repeat(head) + middle + " ".repeat(tail), from, to);
+        int start = head;
+        String middle = edits(fromSize - head - tail, toSize - head - tail, (x, y) -> equal.at(start + x, start + y));
+        return " ".repeat(head) + middle + " ".repeat(tail);
     }
 
     private static List<String> lines(String text, boolean terminated) {
@@ -44,26 +119,28 @@ final class TextDiff {
     }
 
     /** Returns one character for each line of the diff: a space, a minus or a plus. */
-    private static String edits(List<String> from, List<String> to) {
+    private static String edits(int fromSize, int toSize, Equality equal) {
         // With d edits, of which i are deletions, one gets as far as line reached[d][i] of the first text.
         List<int[]> reached = new ArrayList<>();
-        for (int d = 0; d <= EDITS_MAX && !from.isEmpty() && !to.isEmpty(); d++) {
+        long stepsLeft = 30_000 + 32L * fromSize;
+        for (int d = 0; d <= EDITS_MAX && fromSize > 0 && toSize > 0 && stepsLeft > 0; d++) {
             int[] row = new int[d + 1];
             reached.add(row);
-            for (int i = 0; i <= d; i++) {
+            for (int i = 0; i <= d && stepsLeft > 0; i++) {
                 int x = startOf(reached, d, i);
                 int y = x - (2 * i - d);
-                while (x < from.size() && y < to.size() && from.get(x).equals(to.get(y))) {
+                while (x < fromSize && y < toSize && equal.at(x, y)) {
                     x++;
                     y++;
                 }
                 row[i] = x;
-                if (x == from.size() && y == to.size()) {
+                stepsLeft -= 1 + x - startOf(reached, d, i);
+                if (x == fromSize && y == toSize) {
                     return pathTo(reached, d, i);
                 }
             }
         }
-        return "-".repeat(from.size()) + "+".repeat(to.size());
+        return "-".repeat(fromSize) + "+".repeat(toSize);
     }
 
     private static int startOf(List<int[]> reached, int d, int i) {
@@ -92,39 +169,32 @@ final class TextDiff {
         return backwards.reverse().toString();
     }
 
-    private static List<String> hunks(String marks, List<String> from, List<String> to) {
-        List<String> diff = new ArrayList<>();
+    private static List<Hunk> hunks(String marks, int context) {
+        List<Hunk> hunks = new ArrayList<>();
         int x = 0;
         int y = 0;
         int at = 0;
         for (int edit = nextEdit(marks, 0); edit < marks.length(); edit = nextEdit(marks, at)) {
-            int skipped = Math.max(0, edit - CONTEXT_LINES - at);
+            int skipped = Math.max(0, edit - context - at);
             int fromStart = x + skipped;
             int toStart = y + skipped;
-            x = fromStart;
-            y = toStart;
-            int header = diff.size();
-            diff.add("");
-            int end = endOfHunk(marks, edit);
-            for (at += skipped; at < end; at++) {
-                char mark = marks.charAt(at);
-                diff.add(mark + (mark == '+' ? to.get(y) : from.get(x)));
-                x += mark == '+' ? 0 : 1;
-                y += mark == '-' ? 0 : 1;
-            }
-            diff.set(header, "@@ -" + range(fromStart, x) + " +" + range(toStart, y) + " @@");
+            String own = marks.substring(at + skipped, endOfHunk(marks, edit, context));
+            x = fromStart + (int) own.chars().filter(mark -> mark != '+').count();
+            y = toStart + (int) own.chars().filter(mark -> mark != '-').count();
+            at += skipped + own.length();
+            hunks.add(new Hunk(own, fromStart, x, toStart, y));
         }
-        return diff;
+        return hunks;
     }
 
-    private static int endOfHunk(String marks, int firstEdit) {
+    private static int endOfHunk(String marks, int firstEdit, int context) {
         int last = firstEdit;
         int next = nextEdit(marks, last + 1);
-        while (next < marks.length() && next - last <= 2 * CONTEXT_LINES + 1) {
+        while (next < marks.length() && next - last <= 2 * context + 1) {
             last = next;
             next = nextEdit(marks, last + 1);
         }
-        return Math.min(marks.length(), last + 1 + CONTEXT_LINES);
+        return Math.min(marks.length(), last + 1 + context);
     }
 
     private static int nextEdit(String marks, int from) {

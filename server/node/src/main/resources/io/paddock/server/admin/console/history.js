@@ -1,7 +1,6 @@
 /** The changes of a znode or a subtree, newest first, from this server's transaction logs. The znode need not exist. */
-import { el, bytes, moment, redraw, visible } from './dom.js';
-import { loginHint } from './dialogs.js';
-import { RestoreHint } from './restore-hint.js';
+import { el, bytes, counted, moment, redraw, visible } from './dom.js';
+import { field, loginHint } from './dialogs.js';
 import { ask, session } from './server.js';
 import { storyLink } from './story.js';
 import { missingServers } from './table.js';
@@ -20,27 +19,42 @@ export class History {
   /** Each load aborts the previous one. The server runs one search at a time, and a search can read all its logs. */
   #loading = null;
   #next = null;
+  #query;
   #recursive = el('input', { type: 'checkbox', checked: true, onchange: () => this.show(this.#path) });
+  #skipRoutine = el('input', { type: 'checkbox', onchange: () => this.show(this.#path) });
+  #filters = el('form', { className: 'filters', onsubmit: event => this.#submit(event) },
+    field('Operation', el('select', { name: 'op', onchange: () => this.show(this.#path) },
+      ['', 'create', 'delete', 'setData', 'setAcl', 'reconfig'].map(value => el('option', { value }, value || 'all')))),
+    [['Since', '2h'], ['Until', '2026-12-21 14:30'], ['Session', '0x…']].map(([label, placeholder]) =>
+      field(label, el('input', { name: label.toLowerCase(), placeholder, spellcheck: false }))),
+    el('div', { className: 'buttons' }, el('button', { value: 'history' }, 'List changes'), el('button', { value: 'deletes' }, 'Find a mass delete'),
+      el('label', { className: 'check' }, this.#recursive, 'Include the znodes below'),
+      el('label', { className: 'check' }, this.#skipRoutine, 'Skip locks and routine deletes')));
   #notes = el('div', { className: 'notes', role: 'status' });
-  #hint = el('div');
   #list = el('ol', { className: 'changes' });
   #caveats = el('div', { className: 'notes' });
-  #older = el('button', { type: 'button', hidden: true, onclick: () => this.#load() }, 'Older changes');
+  #older = el('button', { type: 'button', hidden: true, onclick: () => this.#load('history') }, 'Older changes');
 
-  element = el('div', { className: 'history' },
-    el('div', { className: 'buttons' }, el('label', { className: 'check' }, this.#recursive, 'Include the znodes below'),
-      el('button', { type: 'button', onclick: () => this.show(this.#path) }, 'Refresh')),
-    this.#notes, this.#caveats, this.#hint, this.#list, el('p', {}, this.#older));
+  element = el('div', { className: 'history' }, this.#filters, this.#notes, this.#caveats, this.#list, el('p', {}, this.#older));
 
-  show(path) {
+  #submit(event) {
+    event.preventDefault();
+    this.show(this.#path, event.submitter?.value);
+  }
+
+  /** `question` is `history` for single changes, or `deletes` for series of deletes. */
+  show(path, question = 'history') {
+    const filters = [...new FormData(this.#filters)].map(([name, value]) => [name, value.trim()]).filter(([, value]) => value !== '');
+    const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+    this.#query = { path, recursive: this.#recursive.checked, routine: !this.#skipRoutine.checked, limit: PAGE, zone, ...Object.fromEntries(filters) };
     this.#path = path;
     this.#next = null;
     this.#older.hidden = true;
-    [this.#hint, this.#list, this.#caveats].forEach(part => part.replaceChildren());
-    return this.#load();
+    [this.#list, this.#caveats].forEach(part => part.replaceChildren());
+    return this.#load(question);
   }
 
-  async #load() {
+  async #load(question) {
     this.#loading?.abort();
     this.#loading = new AbortController();
     const { signal } = this.#loading;
@@ -51,8 +65,8 @@ export class History {
     if (session.token === null) {
       return;
     }
-    const query = { path: this.#path, recursive: this.#recursive.checked, limit: PAGE, ...(first ? {} : { before: this.#next }) };
-    const page = await ask('history', query, undefined, signal).catch(refusal => ({ refusal }));
+    const query = { ...this.#query, ...(first ? {} : { before: this.#next }) };
+    const page = await ask(question, query, undefined, signal).catch(refusal => ({ refusal }));
     if (signal.aborted) {
       return;
     } else if (page.refusal) {
@@ -67,13 +81,9 @@ export class History {
     this.#next = page.next;
     this.#older.hidden = page.next === null;
     this.#describe(page);
-    const last = page.changes.find(change => change.op === 'delete' && (change.cause === 'request' || change.cause === 'multi'));
-    if (last !== undefined && this.#hint.childElementCount === 0) {
-      this.#hint.replaceChildren(new RestoreHint(this.#path, last).element);
-    }
   }
 
-  #describe({ oldest, next, gaps, warnings, missing }) {
+  #describe({ oldest, next, gaps, warnings, missing, changes, series }) {
     const none = this.#list.childElementCount === 0 ? `No changes${next === null ? '' : ' so far'}. ` : '';
     this.#notes.replaceChildren(el('p', { className: 'quiet' }, none + (oldest === null
       ? 'This server has no transaction log yet.'
@@ -81,6 +91,8 @@ export class History {
     const caveats = [
       ...gaps.map(({ after, before, reason }) => `Changes after ${after}${before === null ? '' : ` and before ${before}`} may be missing: ${reason}`),
       ...warnings,
+      ...(series > 0 ? [`${changes.length} of ${series} series of deletes, recursive and long ones first. A series can be a client's normal work,`
+        + ' or begin before the time searched. Check its path and times before you stop the client.'] : []),
     ].map(text => el('p', { className: 'caveat' }, visible(text)));
     const shown = [...this.#caveats.children].map(caveat => caveat.textContent);
     this.#caveats.append(...[...caveats, ...missingServers(missing, 'cannot name its clients')].filter(caveat => !shown.includes(caveat.textContent)));
@@ -88,7 +100,8 @@ export class History {
 }
 
 function row(change, open) {
-  const { op, path, time, zxid, cause, client, mode, version } = change;
+  const { op, time, zxid, cause, client, mode, version, deletes } = change;
+  const path = change.top ?? change.path;
   const facts = [mode !== 'persistent' && mode, version !== undefined && `version ${version}`, CAUSES[cause], !change.confirmed && 'perhaps never committed'];
   const who = client === undefined ? ['unknown client'] : [visible(client.identities.join(', ')), client.address];
   return el('li', { className: 'card' },
@@ -96,7 +109,22 @@ function row(change, open) {
       facts.filter(Boolean).map(fact => el('span', { className: 'badge' }, fact))),
     el('p', { className: 'who' }, el('time', {}, moment(time, true)), el('span', {}, `zxid ${zxid}`),
       change.session === null ? el('span', {}, 'by the server') : [...who.filter(Boolean).map(text => el('span', {}, text)), storyLink(change.session)]),
-    aclOf(change), dataOf(change, open));
+    aclOf(change), dataOf(change, open), deletes && restoreOf(change));
+}
+
+function restoreOf({ deletes, recursive, top, zxid, last_time: last }) {
+  return el('div', { className: 'restore' },
+    el('p', {}, `This session deleted ${counted(deletes, 'znode', 'znodes')} here${recursive ? ' recursively' : ''}, until ${moment(last)}.`
+      + ' This command shows what existed before. Add --apply to bring it back.'),
+    el('pre', { className: 'text', tabIndex: 0 }, `paddock restore-subtree ${quoted(top)} --before ${zxid}`));
+}
+
+/** For bash and zsh. Invisible characters become escapes, so that the command is what it looks like. */
+function quoted(text) {
+  if (visible(text) !== text) {
+    return `$'${visible(text.replace(/[\\']/g, '\\$&'))}'`;
+  }
+  return /^[\w/.-]+$/.test(text) ? text : `'${text.replaceAll('\'', '\'\\\'\'')}'`;
 }
 
 function aclOf({ op, acl, previous_acl: previous }) {
@@ -108,13 +136,14 @@ function aclOf({ op, acl, previous_acl: previous }) {
 }
 
 /** A large value gets its elements only when the user opens it. */
-function dataOf({ value, previous, diff }, open) {
+function dataOf({ value, previous, excerpts, diff: whole }, open) {
+  const diff = excerpts ?? whole;
   if (value === undefined || (value.bytes === 0 && previous === undefined)) {
     return null;
   }
   const size = previous === undefined ? bytes(value.bytes) : `${bytes(previous.bytes)} → ${bytes(value.bytes)}`;
-  if (value.text === undefined || diff?.length === 0) {
-    return el('p', { className: 'quiet' }, `${size}, ${value.text === undefined ? 'binary or too large to show' : 'no visible difference'}`);
+  if ((diff ?? value.text) === undefined || diff?.length === 0) {
+    return el('p', { className: 'quiet' }, `${size}, ${diff === undefined ? 'binary or too large to show' : 'no visible difference'}`);
   }
   const fill = () => details.childElementCount === 1 && details.append(diffView(diff ?? value.text.split('\n').map(line => ` ${line}`)));
   const details = el('details', { open, ontoggle: fill }, el('summary', {}, `${diff === undefined ? 'Data' : 'Diff'}, ${size}`));
@@ -126,5 +155,5 @@ function diffView(lines) {
   const cut = line => (line.length > CHARACTERS_MAX ? `${line.slice(0, CHARACTERS_MAX)}…` : line);
   return el('pre', { className: 'text diff', tabIndex: 0 },
     lines.slice(0, LINES_MAX).map(line => el('span', { className: kinds[line[0]] ?? '' }, visible(cut(line)))),
-    lines.length > LINES_MAX && el('span', { className: 'hunk' }, `${lines.length - LINES_MAX} more lines. paddock history shows them all.`));
+    lines.length > LINES_MAX && el('span', { className: 'hunk' }, `${lines.length - LINES_MAX} more lines. paddock history --json shows them all.`));
 }

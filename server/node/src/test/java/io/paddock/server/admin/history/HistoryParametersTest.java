@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HistoryParametersTest {
 
     private static final String FULL =
-            "path=/a&recursive=true&since=1&until=2&session=0xff00000000000001&op=delete,setdata&limit=5&before=0x10.3";
+            "path=/a&recursive=true&since=1&until=2&session=0xff00000000000001&op=delete,setdata&routine=false&limit=5&before=0x10.3";
 
     @Test
     void everyParameterReachesTheQuery() {
@@ -29,6 +29,7 @@ class HistoryParametersTest {
                         2,
                         0xff00000000000001L,
                         Set.of(Operation.DELETE, Operation.SET_DATA),
+                        false,
                         new Position(16, 3),
                         5));
     }
@@ -63,6 +64,14 @@ class HistoryParametersTest {
                 assertThat(refused).as("-Dseed=%d", seed).hasMessageMatching(".*(expected|The pa).*");
             }
         }
+    }
+
+    @Test
+    void aTimeIsReadInTheZoneOfTheCaller() {
+        assertThat(parse("path=/&since=1970-01-01 09:00:01&zone=Asia/Tokyo").sinceMs())
+                .isEqualTo(1_000);
+        assertThatIllegalArgumentException().isThrownBy(() -> parse("path=/&since=2026&zone=UTC"));
+        assertThatIllegalArgumentException().isThrownBy(() -> parse("path=/&since=1h&zone=Mars"));
     }
 
     private static HistoryQuery parse(String query) {

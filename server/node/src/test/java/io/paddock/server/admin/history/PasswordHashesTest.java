@@ -54,4 +54,19 @@ class PasswordHashesTest {
 
         assertThat(PasswordHashes.mask(text)).isEqualTo(text);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "hdfs://namenode/warehouse/tablespace/managed/hive/sales/orders/part01",
+                "hdfs://namenode/tables/all/years=2026",
+                "zk1:2181/clusters/production/europe/kafka/brokers/topics/orders/2026",
+                "sha256:9aUgeocpsfcJy3EDEXUesvyKytWh+4rJkbc25ptlKaM=",
+                "base64:5en6G6MezRroT3XKqkdPOmY/BfQ=",
+                "note:VGhpcyBpcyBub3QgYSBoYXNoIQ==",
+                "jmx:maximumNumberOfOpenedFilesX="
+            })
+    void textThatOnlyResemblesAHashStays(String text) {
+        assertThat(PasswordHashes.mask(text)).isEqualTo(text);
+    }
 }

@@ -1,6 +1,7 @@
 package io.paddock.server.storage.history;
 
 import io.paddock.common.Path;
+import io.paddock.server.storage.history.ZnodeChange.Cause;
 import java.util.Arrays;
 import java.util.Set;
 
@@ -11,6 +12,8 @@ import java.util.Set;
  * @param sinceMs the earliest time, inclusive, by the clock of the leader that made the transaction
  * @param untilMs the latest time, inclusive
  * @param session null for all sessions
+ * @param routine false leaves out what locks do all the time: creating an ephemeral or a container, and every delete by the ephemeral's own
+ *     session or by the server
  * @param before selects only changes before this position
  * @param limit the most changes on the page
  */
@@ -21,6 +24,7 @@ public record HistoryQuery(
         long untilMs,
         Long session,
         Set<Operation> operations,
+        boolean routine,
         Position before,
         int limit) {
 
@@ -34,7 +38,7 @@ public record HistoryQuery(
 
     /** Returns the query for the page that ends before this position. */
     public HistoryQuery continueAt(Position next) {
-        return new HistoryQuery(path, recursive, sinceMs, untilMs, session, operations, next, limit);
+        return new HistoryQuery(path, recursive, sinceMs, untilMs, session, operations, routine, next, limit);
     }
 
     /** Whether the path in this range of bytes is selected. */
@@ -52,6 +56,7 @@ public record HistoryQuery(
         return change.timeMs >= sinceMs
                 && change.timeMs <= untilMs
                 && (session == null || session == change.session)
+                && (routine || change.cause == Cause.REQUEST || change.cause == Cause.MULTI)
                 && before.isAfter(change.zxid, change.index)
                 && operations.contains(Operation.of(change.type));
     }

@@ -1,15 +1,25 @@
 package io.paddock.server.storage.history;
 
+import io.paddock.common.Path;
+import io.paddock.server.storage.history.ZnodeChange.Mode;
+import io.paddock.server.txn.Txn;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.Map;
 
 /** Keeps the places of the last changes that match a query, during a scan from old to new. Owned by the searching thread. */
 final class NewestMatches implements ChangeVisitor {
+
+    /** An estimate of an entry of {@link #owners}, without the bytes of its path. */
+    private static final int OWNER_BYTES = 120;
 
     private final HistoryQuery query;
     private final int limit;
     private final long pathBytesMax;
     private final ArrayDeque<LoggedChange> matches = new ArrayDeque<>();
+    private final Map<Path, Long> owners = new HashMap<>();
+    private long ownerBytes;
     private long pathBytes;
     private boolean dropped;
     private boolean metPath;
@@ -27,7 +37,7 @@ final class NewestMatches implements ChangeVisitor {
             return;
         }
         metPath = true;
-        if (!query.accepts(change)) {
+        if ((!query.routine() && isRoutine(change)) || !query.accepts(change)) {
             return;
         }
         LoggedChange place = matches.size() == limit ? dropOldest() : new LoggedChange();
@@ -37,6 +47,25 @@ final class NewestMatches implements ChangeVisitor {
         while (pathBytes > pathBytesMax && matches.size() > 1) {
             dropOldest();
         }
+    }
+
+    /** Knows only the ephemerals that this scan has created and has room for. {@link PreviousStates} judges the other deletes. */
+    private boolean isRoutine(LoggedChange change) {
+        Operation operation = Operation.of(change.type);
+        if (operation != Operation.CREATE && operation != Operation.DELETE) {
+            return false;
+        }
+        Long owner = owners.remove(change.path());
+        ownerBytes -= owner == null ? 0 : OWNER_BYTES + change.pathLength;
+        if (operation == Operation.DELETE) {
+            return owner != null && owner == change.session;
+        }
+        Mode mode = Mode.of((Txn.Create) change.decode().txn());
+        if (mode == Mode.EPHEMERAL && ownerBytes < pathBytesMax) {
+            owners.put(change.path(), change.session);
+            ownerBytes += OWNER_BYTES + change.pathLength;
+        }
+        return mode == Mode.EPHEMERAL || mode == Mode.CONTAINER;
     }
 
     @Override

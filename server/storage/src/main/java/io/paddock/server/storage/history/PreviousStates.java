@@ -37,11 +37,12 @@ final class PreviousStates {
         MODE;
 
         /** Returns null if the change needs no lookup. */
-        static Part replacedBy(ZnodeChange change) {
+        static Part replacedBy(ZnodeChange change, HistoryQuery query) {
             return switch (change.operation()) {
                 case SET_DATA, RECONFIG -> VALUE;
                 case SET_ACL -> ACL;
-                case CREATE, DELETE -> change.cause() == Cause.CLEANUP ? MODE : null;
+                case CREATE -> null;
+                case DELETE -> change.cause() == Cause.CLEANUP || !query.routine() ? MODE : null;
             };
         }
 
@@ -68,9 +69,16 @@ final class PreviousStates {
 
         State found;
 
+        /** Valid if {@link #found} has the mode of an ephemeral. */
+        long owner;
+
         Lookup(ZnodeChange change, Part part) {
             this.change = change;
             this.part = part;
+        }
+
+        boolean deletesOwnEphemeral() {
+            return found != null && found.mode() == Mode.EPHEMERAL && owner == change.session();
         }
 
         long zxid() {
@@ -108,15 +116,16 @@ final class PreviousStates {
         this.readBytesEnd = logs.bytesRead() + source.pageReadBytes();
     }
 
-    /** Returns the changes, which are newest first, with what they replaced. */
+    /** Returns the changes, which are newest first, with what they replaced. Leaves out unwanted routine deletes. */
     List<ZnodeChange> addTo(List<ZnodeChange> changes) throws IOException {
         List<Lookup> all = changes.stream()
-                .map(change -> new Lookup(change, Part.replacedBy(change)))
+                .map(change -> new Lookup(change, Part.replacedBy(change, query)))
                 .toList();
         List<Lookup> needed = all.stream().filter(lookup -> lookup.part != null).toList();
         searchLogs(new ArrayList<>(needed));
         searchSnapshots(needed);
         return all.stream()
+                .filter(lookup -> query.routine() || !lookup.deletesOwnEphemeral())
                 .map(lookup -> lookup.found == null ? lookup.change : lookup.change.withBefore(lookup.found))
                 .toList();
     }
@@ -135,6 +144,7 @@ final class PreviousStates {
             for (Lookup lookup : open) {
                 if (lookup.write != null && lookup.write.zxid >= logs.startOfRun(lookup.zxid())) {
                     Txn txn = logs.read(lookup.write);
+                    lookup.owner = lookup.write.session;
                     lookup.found = txn == null ? State.NONE : keep(lookup.part, State.of(txn, bytesLeft));
                 }
             }
@@ -225,6 +235,7 @@ final class PreviousStates {
         parts.forEach((part, queue) -> {
             Lookup lookup = queue.lookups.get(0);
             if (isRightBefore(lookup, node, acl)) {
+                lookup.owner = node.ephemeralOwner();
                 lookup.found = keep(part, state);
             }
         });

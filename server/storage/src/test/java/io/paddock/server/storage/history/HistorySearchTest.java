@@ -284,6 +284,31 @@ class HistorySearchTest {
                 .containsExactly("17 setData /a was old", "1 create /a");
     }
 
+    @Test
+    void aSessionsOwnEphemeralsAreRoutineWhereverTheyWereCreated() throws IOException {
+        files.add(persistent("/a", ""), ephemeral("/a/old"), ephemeral("/a/oldVictim"))
+                .snapshot();
+        files.purge("log.1", "snapshot.0");
+        files.add(ephemeral("/a/held"), ephemeral("/a/heldVictim")).roll();
+        files.add(ephemeral("/a/victim"), ephemeral("/a/x"), delete("/a/x"), persistent("/a/x", ""), delete("/a/x"));
+        files.session = 8;
+        files.add(delete("/a/oldVictim"), delete("/a/heldVictim"), delete("/a/victim"));
+        files.session = 7;
+        files.add(delete("/a/old"), delete("/a/held"), ephemeral("/a/last"), new Txn.CloseSession(null));
+
+        for (int limit : List.of(1, 2, 100)) {
+            HistoryQuery query = new HistoryQuery(
+                    Path.of("/a"), true, 0, 99, null, EnumSet.allOf(Operation.class), false, Position.END, limit);
+            assertThat(lines(LogBuilder.allChanges(files.stopped(), query)))
+                    .containsExactly(
+                            "d delete /a/victim",
+                            "c delete /a/heldVictim",
+                            "b delete /a/oldVictim",
+                            "a delete /a/x",
+                            "9 create /a/x");
+        }
+    }
+
     private void purge(List<String> names) {
         try {
             files.purge(names.toArray(String[]::new));
@@ -297,7 +322,7 @@ class HistorySearchTest {
             throws IOException {
         return HistorySearch.run(
                 files.stopped(),
-                new HistoryQuery(Path.of("/a"), recursive, since, until, session, operations, Position.END, 100));
+                new HistoryQuery(Path.of("/a"), recursive, since, until, session, operations, true, Position.END, 100));
     }
 
     private static HistoryPage search(HistorySource source, String path) throws IOException {

@@ -65,6 +65,7 @@ final class LogBuilder {
                 Long.MAX_VALUE,
                 null,
                 EnumSet.allOf(Operation.class),
+                true,
                 Position.END,
                 limit);
     }

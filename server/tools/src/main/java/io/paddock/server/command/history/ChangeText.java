@@ -1,5 +1,6 @@
 package io.paddock.server.command.history;
 
+import io.paddock.server.admin.history.TextDiff;
 import io.paddock.server.command.terminal.Terminal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -36,6 +37,12 @@ final class ChangeText {
             lastZxid = change.get("zxid");
             terminal.println(heading(change));
         }
+        if (change.get("deletes") instanceof Number deletes && deletes.longValue() > 1) {
+            String kind = Boolean.TRUE.equals(change.get("recursive")) ? "recursive, until " : "until ";
+            terminal.println("  delete " + deletes + " znodes in " + change.get("top") + "  (" + kind
+                    + time(change.get("last_time")) + ")");
+            return;
+        }
         terminal.println("  " + change.get("op") + " " + change.get("path") + details(change));
         if (change.get("previous_acl") instanceof List<?> acl) {
             printLines(List.of("-" + join(acl)));
@@ -43,8 +50,10 @@ final class ChangeText {
         if (change.get("acl") instanceof List<?> acl && !(change.containsKey("mode") && acl.equals(OPEN_ACL))) {
             printLines(List.of((change.containsKey("mode") ? "ACL " : "+") + join(acl)));
         }
-        if (change.get("diff") instanceof List<?> diff) {
-            printLines(diff);
+        if (change.get("excerpts") instanceof List<?> excerpts) {
+            printLines(excerpts);
+        } else if (change.get("diff") instanceof List<?> diff) { // Release 1.0.0 sends no excerpts.
+            printLines(TextDiff.focus(diff.stream().map(String::valueOf).toList()));
         } else if (change.get("value") instanceof Map<?, ?> value && value.get("text") instanceof String text) {
             printLines(text.lines().map(line -> "+" + line).toList());
         }
@@ -94,7 +103,8 @@ final class ChangeText {
         if (change.get("previous") instanceof Map<?, ?> previous) {
             if (!change.containsKey("diff")) {
                 details.add("was " + size(previous));
-            } else if (List.of().equals(change.get("diff"))) {
+            }
+            if (List.of().equals(change.getOrDefault("diff", change.get("excerpts")))) {
                 details.add("no visible difference");
             }
         } else if (change.containsKey("version") && !change.containsKey("previous_acl")) {

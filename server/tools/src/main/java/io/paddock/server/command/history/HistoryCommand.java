@@ -1,6 +1,7 @@
 package io.paddock.server.command.history;
 
 import io.paddock.common.TimeText;
+import io.paddock.server.admin.history.DeleteSeries;
 import io.paddock.server.admin.history.HistoryClients;
 import io.paddock.server.admin.history.HistoryParameters;
 import io.paddock.server.command.servers.ServerOptions;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +33,7 @@ public final class HistoryCommand implements Subcommand {
     @Option(names = "--exact", description = "Leave out the znodes below PATH.")
     boolean exact;
 
-    @Option(names = "--since", paramLabel = "TIME", description = "An age such as 2h, or 2026-12-21T14:30:00.")
+    @Option(names = "--since", paramLabel = "TIME", description = "An age such as 2h, or a time that Paddock prints.")
     String since;
 
     @Option(names = "--until", paramLabel = "TIME", description = "The latest time, in the same forms.")
@@ -44,6 +47,12 @@ public final class HistoryCommand implements Subcommand {
 
     @Option(names = "--op", paramLabel = "LIST", description = "Of create,delete,setData,setAcl,reconfig.")
     String operations;
+
+    @Option(names = "--skip-routine", description = "Leave out locks and the server's own deletes.")
+    boolean skipRoutine;
+
+    @Option(names = "--deletes", description = "Find a mass delete: sum up each session's deletes.")
+    boolean deletes;
 
     @Option(names = "--limit", paramLabel = "N|all", description = "The newest N changes; default: 100.")
     String limit = Integer.toString(HistoryParameters.DEFAULT_LIMIT);
@@ -64,24 +73,40 @@ public final class HistoryCommand implements Subcommand {
         Source source = files.open(servers, terminal);
         boolean asksServers = files.dataDir() == null || servers.isNamed();
         SessionClients clients = new SessionClients(files.dataDir(), asksServers ? servers.members(terminal) : null);
-        ChangeText text = new ChangeText(terminal);
+        Consumer<Map<String, Object>> print = json ? terminal::json : new ChangeText(terminal)::print;
         SearchSummary summary = new SearchSummary();
+        DeleteSeries series = new DeleteSeries(wanted);
         do {
             parameters.put("limit", Long.toString(Math.min(HistoryQuery.LIMIT_MAX, wanted - summary.changes())));
+            parameters.putAll(deletes ? DeleteSeries.PARAMETERS : Map.of());
             Map<String, Object> page = source.page(parameters);
-            clients.addTo(page);
-            HistoryClients.changesOf(page).forEach(json ? terminal::json : text::print);
+            if (!deletes) {
+                clients.addTo(page);
+            }
+            HistoryClients.changesOf(page).forEach(deletes ? series::add : print);
             summary.add(page);
             parameters.put("before", summary.next());
-            if (HistoryClients.changesOf(page).isEmpty() && summary.next() != null && terminal.isInteractive()) {
+            if ((deletes || HistoryClients.changesOf(page).isEmpty())
+                    && summary.next() != null
+                    && terminal.isInteractive()) {
                 terminal.note("Searching the logs before " + summary.next() + " ...");
             }
             terminal.flush();
-        } while (summary.next() != null && summary.changes() < wanted);
+        } while (summary.next() != null && (deletes || summary.changes() < wanted));
+        if (deletes) {
+            Map<String, Object> page = series.finish();
+            clients.addTo(page);
+            HistoryClients.changesOf(page).forEach(print);
+            summary.addSeries(page);
+        }
         if (json) {
             terminal.json(summary.fields(clients.failures()));
         } else {
-            summary.print(terminal, clients.failures());
+            summary.print(
+                    terminal,
+                    asksServers
+                            ? clients.failures()
+                            : List.of("Add --server to look up the clients of other servers."));
         }
         return summary.isIncomplete() ? Exit.WARNING : Exit.OK;
     }
@@ -94,12 +119,16 @@ public final class HistoryCommand implements Subcommand {
     }
 
     private Map<String, String> parameters() {
+        if (deletes && operations != null) {
+            throw new UsageError("--deletes and --op exclude each other.");
+        }
         ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("path", path);
         parameters.put("recursive", Boolean.toString(!exact));
         parameters.put("before", before);
         parameters.put("op", operations);
+        parameters.put("routine", skipRoutine ? "false" : null);
         try {
             parameters.put("since", since == null ? null : Long.toString(TimeText.parse("--since", since, now, false)));
             parameters.put("until", until == null ? null : Long.toString(TimeText.parse("--until", until, now, false)));

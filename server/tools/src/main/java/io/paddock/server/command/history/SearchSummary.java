@@ -21,6 +21,7 @@ final class SearchSummary {
     private long transactions;
     private Object oldest;
     private String next;
+    private String order = ", newest first. ";
 
     void add(Map<String, Object> page) {
         for (Map<String, Object> change : HistoryClients.changesOf(page)) {
@@ -33,6 +34,12 @@ final class SearchSummary {
         transactions += ((Number) page.get("transactions")).longValue();
         oldest = page.get("oldest");
         next = (String) page.get("next");
+    }
+
+    void addSeries(Map<String, Object> page) {
+        List<Map<String, Object>> shown = HistoryClients.changesOf(page);
+        hasUnknownClient = shown.stream().anyMatch(series -> !series.containsKey("client"));
+        order = " in " + page.get("series") + " series; " + shown.size() + " shown, recursive and long ones first. ";
     }
 
     long changes() {
@@ -66,9 +73,12 @@ final class SearchSummary {
         String reach = oldest instanceof Map<?, ?> first
                 ? "The logs go back to " + ChangeText.time(first.get("time")) + ", zxid " + first.get("zxid") + "."
                 : "There is no transaction log.";
-        terminal.note(changes + (changes == 1 ? " change" : " changes") + ", newest first. " + reach);
+        terminal.note(changes + (changes == 1 ? " change" : " changes") + order + reach);
         if (next != null) {
             terminal.note("There may be older changes. Add --limit all, or --before " + next + ".");
+            terminal.note("Among many locks, --skip-routine shortens the list, and --deletes finds a mass delete.");
+        } else if (changes == 0) {
+            terminal.note("Check the path and the filters. For older changes, read a backup with --dir.");
         }
         if (unconfirmed > 0) {
             terminal.note("These files do not prove that the changes marked as unconfirmed were committed."

@@ -17,10 +17,21 @@ record ServerSource(AdminClient admin) implements Source {
     @Override
     public Map<String, Object> page(Map<String, String> parameters) throws IOException {
         Map<String, Object> page = new LinkedHashMap<>();
-        admin.stream("history", parameters, fields -> {
-            page.putAll(withoutError(fields));
-            return false;
-        });
+        try {
+            admin.stream("history", parameters, fields -> {
+                page.putAll(withoutError(fields));
+                return false;
+            });
+        } catch (IOException e) {
+            // Release 1.0.0 has no other sign for this.
+            if (String.valueOf(e.getMessage()).contains("Unknown parameter 'routine'")) {
+                throw new IOException(
+                        admin.url() + " runs an earlier release, which cannot leave out routine changes."
+                                + " Read its files with --dir, or search one missing znode with --exact --op delete.",
+                        e);
+            }
+            throw e;
+        }
         if (!(page.get("changes") instanceof List)) {
             throw new IOException(admin.url() + " is not an AdminServer: its response has no changes.");
         }

@@ -39,7 +39,9 @@ final class SourceOptions {
         Path logs = logDirectory == null ? snapshots : filesIn(logDirectory);
         if (LogFile.list(new FileDisk(), logs).isEmpty()) {
             throw new IOException(logs + " holds no transaction log and no backup."
-                    + " If the server has a dataLogDir, name it with --log-dir.");
+                    + (logDirectory == null
+                            ? " If the server has a dataLogDir, name it with --log-dir."
+                            : " Compare --log-dir with the dataLogDir in zoo.cfg."));
         }
         return new DirectorySource(new DataDirs(snapshots, logs), HistorySource.UNKNOWN, terminal.progress());
     }

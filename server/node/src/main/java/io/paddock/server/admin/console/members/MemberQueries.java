@@ -1,13 +1,19 @@
 package io.paddock.server.admin.console.members;
 
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.TooLongFrameException;
+import io.paddock.common.tls.TlsFailure;
 import io.paddock.server.admin.PeerFacts;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.tls.LiveTls;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 
 /**
  * Sends one AdminServer command to all other servers at once. The console checks the user's permissions first, and each server checks the request
@@ -110,10 +116,16 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
     }
 
     private static String reason(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
+        Throwable cause =
+                failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
+        if (cause instanceof SSLException) {
+            return TlsFailure.explanation(cause, "peer");
+        } else if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
+            return "its port is closed or unreachable. Check its admin.serverAddress and the firewall";
+        } else if (cause instanceof TooLongFrameException) {
+            return "the response is too large";
         }
-        return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+        // Netty and the JDK throw subclasses, whose messages name system calls.
+        return cause.getClass() == IOException.class ? cause.getMessage() : "the connection was lost";
     }
 }

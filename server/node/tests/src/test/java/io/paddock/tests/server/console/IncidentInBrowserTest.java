@@ -253,8 +253,26 @@ class IncidentInBrowserTest {
             browser.click("summary", "Diff");
             browser.sees(MAIN, "-name=a\n+name=<script>b");
             assertThat(browser.value(MAIN)).contains("digest:deploy", "+digest:admin:x:cdrwa", "logs go back to");
-            browser.click(".restore button", "Show the command");
+            looksSafe("changes");
+
+            try (Client worker = client(1, "innocent")) {
+                worker.blocking().create(NewNode.persistent(top));
+                for (int i = 0; i < 30; i++) {
+                    worker.blocking().create(NewNode.ephemeral(top + "/lock"));
+                    worker.blocking().delete(top + "/lock", -1);
+                }
+            }
+            browser.click(".filters label", "Skip locks");
+            browser.sees(
+                    "[...document.querySelectorAll('.changes strong')].map(e => e.textContent).join()",
+                    "create,delete,delete,setAcl");
+            browser.fill(".filters [name=until]", "1h");
+            browser.press("Enter");
+            browser.sees(MAIN, "No changes.");
+            browser.fill(".filters [name=until]", "2999-01-01 00:00:00");
+            browser.click(".filters button", "Find a mass delete");
             browser.sees(MAIN, "deleted 2 znodes");
+            assertThat(browser.value(MAIN)).contains("digest:" + MARKUP).doesNotContain("innocent");
             looksSafe("history");
 
             run(browser.value("document.querySelector('.restore pre').textContent"));

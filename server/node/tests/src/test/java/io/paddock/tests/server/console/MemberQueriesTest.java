@@ -119,6 +119,7 @@ class MemberQueriesTest {
 
             assertThat(problems.get(3)).contains("only over HTTPS");
             assertThat(problems.get(4)).contains("status 302");
+            assertThat(problems.get(5)).contains("the certificate of the peer", "subjectAltName");
             assertThat(problems.get(6)).isEqualTo("it runs ZooKeeper");
             assertThat(plain.received()).isNotEmpty().allMatch(request -> request.contains("authorization: ip\r\n"));
             assertThat(impostor.received()).isEmpty();
@@ -157,7 +158,7 @@ class MemberQueriesTest {
         for (Map.Entry<String, String> user : codes.entrySet()) {
             try (Page page = new Page(ensemble.url(2))) {
                 page.change("login", user.getKey());
-                for (String question : List.of("clients", "story", "history")) {
+                for (String question : List.of("clients", "story", "history", "deletes")) {
                     assertThat((question.equals("story")
                                             ? page.ask(question, "id", page.session())
                                             : page.ask(question, "path", "/"))

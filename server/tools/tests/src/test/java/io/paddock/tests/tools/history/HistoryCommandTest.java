@@ -111,6 +111,8 @@ class HistoryCommandTest {
         assertThat(run.out().lines().filter(line -> line.startsWith(" ")))
                 .containsExactly(
                         "  setData /text  (version 2, 35 bytes of binary or large data, was 44 bytes)",
+                        "      -a\\x0a\\xc2\\x9b2J admin:x\\x0ac\\x0a",
+                        "      +\\x00admin:x",
                         "  setAcl /text  (version 1)",
                         "      -world:anyone:cdrwa",
                         "      +digest:admin:x:cdrwa",
@@ -204,6 +206,32 @@ class HistoryCommandTest {
                         .exitCode())
                 .isZero();
         assertThat(data("/copy")).asString(UTF_8).isEqualTo("1");
+    }
+
+    @Test
+    void aMassDeleteIsFoundAmongLocksAndTheItemsOfAQueue() throws Exception {
+        for (String path : List.of("/busy", "/busy/config", "/busy/config/a")) {
+            create(path, "");
+        }
+        long first = write(Op.DELETE, Requests.delete("/busy/config/a", -1));
+        write(Op.DELETE, Requests.delete("/busy/config", -1));
+        for (int flags : List.of(0, 1)) {
+            disconnect();
+            connect();
+            for (int i = 0; i < 5; i++) {
+                write(Op.CREATE, Requests.create("/busy/item" + i, null, flags));
+                write(Op.DELETE, Requests.delete("/busy/item" + i, -1));
+            }
+        }
+
+        Run run = paddock("history /busy --deletes --limit 1");
+
+        assertThat(run.out())
+                .hasLineCount(2)
+                .contains("zxid 0x" + Long.toHexString(first) + " ", "delete 2 znodes in /busy/config  (recursive");
+        assertThat(run.err()).startsWith("7 changes in 2 series; 1 shown");
+        assertThat(paddock("history /busy --op delete --skip-routine --json").changes())
+                .hasSize(7);
     }
 
     private static Run paddock(String arguments) throws InterruptedException {

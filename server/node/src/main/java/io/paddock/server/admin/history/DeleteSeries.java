@@ -1,0 +1,103 @@
+package io.paddock.server.admin.history;
+
+import io.paddock.common.Path;
+import io.paddock.server.storage.history.HistoryQuery;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Finds mass deletes: it sums up the deletes that a session made without a long pause. A recursive delete is many transactions, and a restore
+ * needs the first one. Used by one thread at a time.
+ */
+public final class DeleteSeries {
+
+    /** The parameters of the search whose pages this class takes. */
+    public static final Map<String, String> PARAMETERS =
+            Map.of("op", "delete", "routine", "false", "limit", Integer.toString(HistoryQuery.LIMIT_MAX));
+
+    private static final long PAUSE_MS_MAX = 60_000;
+    private static final int RECENT_CHARS_MAX = 256 << 10;
+
+    private static final class Series {
+        Map<String, Object> first;
+        Path top;
+        long deletes;
+        long lastMs;
+        boolean recursive;
+    }
+
+    /** By session. The series that was extended longest ago comes first. */
+    private final Map<Object, Series> open = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The consumer of a queue deletes more than most mistakes do, but never a znode together with its children. */
+    private final TreeSet<Series> ranked = new TreeSet<>(Comparator.comparing((Series series) -> series.recursive)
+            .thenComparingLong(series -> series.deletes)
+            .thenComparingLong(series -> Long.decode((String) series.first.get("zxid"))));
+
+    /** Each entry is a session and a path that it deleted. */
+    private final Set<String> recent = new HashSet<>();
+
+    private final long limit;
+    private long recentChars;
+    private long found;
+
+    public DeleteSeries(long limit) {
+        this.limit = limit;
+    }
+
+    /** Takes the deletes newest first. */
+    public void add(Map<String, Object> delete) {
+        closeAfter(timeOf(delete) + PAUSE_MS_MAX);
+        String session = String.valueOf(delete.get("session"));
+        Path path = Path.of((String) delete.get("path"));
+        Series series = open.computeIfAbsent(session, unknown -> new Series());
+        if (series.deletes++ == 0) {
+            series.top = path;
+            series.lastMs = timeOf(delete);
+        }
+        while (!series.top.isPrefixOf(path)) {
+            series.top = series.top.parent();
+        }
+        series.first = delete;
+        series.recursive |= series.deletes > 1 && recent.contains(session + path.parent());
+        recentChars += session.length() + path.length();
+        if (recentChars > RECENT_CHARS_MAX) {
+            recent.clear();
+            recentChars = 0;
+        }
+        recent.add(session + path);
+    }
+
+    /** Returns a page with the first delete of each series: recursive series first, and then the longest. */
+    public Map<String, Object> finish() {
+        closeAfter(Long.MIN_VALUE);
+        for (Series series : ranked) {
+            series.first.put("top", series.top.toString());
+            series.first.put("deletes", series.deletes);
+            series.first.put("last_time", series.lastMs);
+            series.first.put("recursive", series.recursive);
+        }
+        List<?> changes =
+                ranked.descendingSet().stream().map(series -> series.first).toList();
+        return new LinkedHashMap<>(Map.of("changes", changes, "series", found));
+    }
+
+    private void closeAfter(long timeMs) {
+        while (!open.isEmpty() && timeOf(open.values().iterator().next().first) > timeMs) {
+            found++;
+            ranked.add(open.remove(open.keySet().iterator().next()));
+            if (ranked.size() > limit) {
+                ranked.pollFirst();
+            }
+        }
+    }
+
+    private static long timeOf(Map<String, Object> change) {
+        return ((Number) change.get("time")).longValue();
+    }
+}
