@@ -2,6 +2,9 @@ package io.paddock.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
@@ -11,8 +14,10 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +33,18 @@ class FrameFuzzTest {
 
     /** Of one server: what the requests that happen to be valid leave behind must not fill its heap. */
     private static final Duration LIFE_MAX = Duration.ofSeconds(30);
+
+    private static final List<String> ADMIN_TARGETS = List.of(
+            "sessions?limit=5",
+            "session_journal?ids=0x1,0x2",
+            "history?path=%2Fa&limit=1",
+            "history_export?path=/a&before=0x2",
+            "activity?by=bytes",
+            "transfer_leadership?server_id=1&instance=1",
+            "undrain",
+            "snapshot",
+            "restore",
+            "");
 
     private static final int BURST_MAX = 30;
 
@@ -61,6 +78,7 @@ class FrameFuzzTest {
         ServerSetup setup = Servers.quick(home)
                 .jvm("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-ea")
                 .property("zookeeper.extendedTypesEnabled", "true")
+                .config("DigestAuthenticationProvider.superDigest", "super:zUgvnrHrOtRV0A/teuH0e/IUu2A=")
                 .property("zookeeper.forceSync", "no");
         long zxid;
         try (ServerProcess server = setup.start();
@@ -68,6 +86,7 @@ class FrameFuzzTest {
             long lifeEnd = Math.min(endNanos, System.nanoTime() + LIFE_MAX.toNanos());
             while (System.nanoTime() - lifeEnd < 0) {
                 converse(server.port());
+                adminRequest(server.port());
                 if (connections % 16 == 0) {
                     other.isServed();
                 }
@@ -105,6 +124,51 @@ class FrameFuzzTest {
                 return;
             }
             burst(client);
+        }
+    }
+
+    /** One admin request with damaged frames. Without the super user's password, no command may succeed. */
+    private void adminRequest(int port) throws IOException {
+        boolean isSuper = random.nextBoolean();
+        byte[] target = ADMIN_TARGETS.get(random.nextInt(ADMIN_TARGETS.size())).getBytes(StandardCharsets.UTF_8);
+        if (target.length > 0 && random.nextBoolean()) {
+            target[random.nextInt(target.length)] = (byte) random.nextInt(256);
+        }
+        List<WireOutput> steps = List.of(
+                new WireOutput().int32(OpCode.SASL.code()).buffer(draft.frame()),
+                new WireOutput()
+                        .int32(OpCode.AUTH.code())
+                        .int32(0)
+                        .string("digest")
+                        .string(isSuper ? "super:power" : "alice:secret"),
+                new WireOutput()
+                        .int32(AdminRequest.OPCODE)
+                        .bool(random.nextInt(4) == 0)
+                        .buffer(target));
+        try (RawClient client = RawClient.open(port)) {
+            client.sendRaw("admn".getBytes(StandardCharsets.US_ASCII));
+            for (WireOutput step : steps.subList(random.nextInt(steps.size()), steps.size())) {
+                byte[] frame = random.nextInt(4) == 0 ? draft.damaged(step.toByteArray()) : step.toByteArray();
+                frames++;
+                try {
+                    if (random.nextInt(16) == 0) {
+                        client.sendRaw(frame);
+                        return;
+                    }
+                    client.send(frame);
+                } catch (IOException closed) {
+                    return;
+                }
+                byte[] page = client.receive();
+                if (page == null) {
+                    return;
+                }
+                int status = ByteBuffer.wrap(page).getInt();
+                assertThat(status).isNotEqualTo(500);
+                if (!isSuper && ByteBuffer.wrap(frame).getInt() == AdminRequest.OPCODE) {
+                    assertThat(status).isEqualTo(403);
+                }
+            }
         }
     }
 

@@ -9,14 +9,20 @@ import io.paddock.client.SaslLogin;
 import io.paddock.common.login.JaasLogin;
 import io.paddock.common.login.JaasSection;
 import io.paddock.interop.login.ClientKind.Session;
+import io.paddock.server.command.PaddockMain;
+import io.paddock.server.command.terminal.Terminal;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,9 +53,13 @@ class KerberosLoginTest {
                         directory.resolve("jaas.conf"),
                         kdc.section("Server", "zookeeper/localhost")
                                 + kdc.section("Bob", "bob")
+                                + kdc.section("Operator", "operator")
                                 + kdc.section("Worker", "worker/host7.example.com"))
                 .useHere();
-        ours = setup(Installation.underTest(), "ours").start();
+        ours = setup(Installation.underTest(), "ours")
+                .config("superUser", "operator@PADDOCK.TEST")
+                .config("admin.enableServer", "false")
+                .start();
         apaches = setup(Installation.apache(), "apaches").start();
     }
 
@@ -84,6 +94,25 @@ class KerberosLoginTest {
             session.createFor(path, id);
             assertThat(session.mayRead(path)).isTrue();
         }
+    }
+
+    @Test
+    void onlyTheSuperUsersTicketDrainsAndUndrains() throws Exception {
+        assertThat(paddock("Bob", "drain")).contains("only from a super user");
+        assertThat(paddock("Operator", "drain")).contains("The server is drained");
+        assertThat(paddock("Operator", "undrain")).contains("The server accepts client sessions");
+    }
+
+    private static String paddock(String section, String command) throws Exception {
+        Path settings =
+                Files.writeString(directory.resolve("client.properties"), "zookeeper.sasl.clientconfig=" + section);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PaddockMain.run(
+                new Terminal(out, out, Map.of()),
+                command,
+                "--server=" + ours.connectString(),
+                "--client-configuration=" + settings);
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.paddock.server.command.member;
 import io.paddock.server.command.servers.AdminClient;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
@@ -53,7 +54,8 @@ enum Maintenance {
     }
 
     /** Finds the local server's AdminServer in its configuration and its flags, which works without its client port and for earlier releases. */
-    static AdminClient localAdmin(LocalConfig config, ClientSettings settings, Terminal terminal) throws IOException {
+    static AdminClient localAdmin(LocalConfig config, ClientSettings settings, Terminal terminal)
+            throws IOException, InterruptedException {
         String flags = terminal.environment().getOrDefault("PADDOCK_SERVER_FLAGS", "");
         Function<Key, String> setting = key -> !config.values().value(key).isEmpty()
                 ? config.values().value(key)
@@ -63,7 +65,7 @@ enum Maintenance {
                         .map(flag -> flag.group(1))
                         .reduce(key.fallback(), (earlier, later) -> later);
         if (setting.apply(Keys.ADMIN_ENABLED).equals("false")) {
-            throw new IOException("this command needs the AdminServer, but the server has admin.enableServer=false");
+            return Members.localAdmin(config, null, settings);
         }
         String host = setting.apply(Keys.ADMIN_ADDRESS);
         if (host.matches("0\\.0\\.0\\.0|\\[?::]?")) {
@@ -76,7 +78,7 @@ enum Maintenance {
                 + setting.apply(Keys.ADMIN_PORT)
                 + (path.startsWith("/") ? path.replaceFirst("/+$", "") : Keys.ADMIN_URL.fallback());
         try {
-            return new AdminClient(URI.create(url), settings, true);
+            return Members.localAdmin(config, URI.create(url), settings);
         } catch (IllegalArgumentException e) {
             throw new IOException("the admin.* keys of " + config.file() + " give the invalid URL " + url, e);
         }

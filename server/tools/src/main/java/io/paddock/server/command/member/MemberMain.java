@@ -102,7 +102,8 @@ public final class MemberMain {
         return MISUSED;
     }
 
-    private static int maintain(String name, List<String> arguments, Path config) throws IOException {
+    private static int maintain(String name, List<String> arguments, Path config)
+            throws IOException, InterruptedException {
         Maintenance command = Maintenance.valueOf(name.toUpperCase(Locale.ROOT));
         List<String> numbers = new ArrayList<>(arguments);
         URI url = takeUrl(numbers);
@@ -120,7 +121,7 @@ public final class MemberMain {
         ClientSettings settings = new ServerOptions().settings(terminal);
         AdminClient admin = url == null
                 ? Maintenance.localAdmin(LocalConfig.read(config), settings, terminal)
-                : new AdminClient(url, settings, false);
+                : new AdminClient(url, settings);
         command.run(admin, numbers.isEmpty() ? null : numbers.get(0), false, terminal);
         terminal.flush();
         return 0;

@@ -22,9 +22,11 @@ import java.util.function.Consumer;
  * How to connect: the client properties that the shell takes, and the credentials of {@code ZOO_AUTH}.
  *
  * @param auth the arguments of {@code addauth}; blank for none
+ * @param wantsTls the user's own properties say TLS, whichever port these settings are for
  */
-public record ClientSettings(Properties properties, String auth) {
+public record ClientSettings(Properties properties, String auth, boolean wantsTls) {
 
+    private static final String SECURE = "zookeeper.client.secure";
     private static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
 
@@ -38,15 +40,32 @@ public record ClientSettings(Properties properties, String auth) {
                 throw new IOException("Cannot read the client configuration " + file + ": " + e, e);
             }
         }
-        return new ClientSettings(properties, auth);
+        return new ClientSettings(properties, auth, Boolean.parseBoolean(properties.getProperty(SECURE)));
+    }
+
+    /** Returns these settings for a port with or without TLS. */
+    public ClientSettings forPort(boolean secure) {
+        Properties changed = new Properties(properties);
+        changed.setProperty(SECURE, Boolean.toString(secure));
+        return new ClientSettings(changed, auth, wantsTls);
+    }
+
+    boolean withholdsPassword() {
+        return wantsTls && !usesTls() && !auth.isBlank();
+    }
+
+    /** @param checksName false to accept any trusted certificate */
+    TlsContext tls(boolean checksName) throws TlsProblem {
+        return TlsContext.load(TlsSettings.read(
+                "zookeeper.ssl.",
+                key -> !checksName && key.equals("zookeeper.ssl.hostnameVerification")
+                        ? "false"
+                        : properties.getProperty(key),
+                false));
     }
 
     public Probe probe() throws TlsProblem {
-        return new Probe(
-                usesTls()
-                        ? TlsContext.load(TlsSettings.read("zookeeper.ssl.", properties::getProperty, false))
-                                .sslContext()
-                        : null);
+        return new Probe(usesTls() ? tls(true).sslContext() : null);
     }
 
     /** No server reveals its {@code jute.maxbuffer}. Clients need the same value, so this is the client's. */
@@ -71,7 +90,7 @@ public record ClientSettings(Properties properties, String auth) {
         } catch (IllegalArgumentException e) { // The shell also continues without SASL.
             saslProblem.accept("The session does not use SASL: " + e.getMessage() + ".");
         }
-        if (!auth.isBlank()) {
+        if (!auth.isBlank() && !withholdsPassword()) {
             String[] parts = auth.strip().split("\\s+", 2);
             if (parts.length < 2) {
                 throw new IOException("ZOO_AUTH needs a scheme and credentials, as in 'digest user:password'.");
@@ -81,8 +100,8 @@ public record ClientSettings(Properties properties, String auth) {
         return builder;
     }
 
-    private boolean usesTls() {
-        return Boolean.parseBoolean(properties.getProperty("zookeeper.client.secure"));
+    boolean usesTls() {
+        return Boolean.parseBoolean(properties.getProperty(SECURE));
     }
 
     /** Omits the credentials. */

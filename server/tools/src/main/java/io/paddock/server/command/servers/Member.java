@@ -1,6 +1,7 @@
 package io.paddock.server.command.servers;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.PeerFacts;
 import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.doctor.probe.Status;
 import java.net.URI;
@@ -37,6 +38,12 @@ public record Member(long id, Server address, Status status, String peer, URI ur
 
     public boolean isDrained() {
         return report().facts().drained();
+    }
+
+    /** Returns the TLS port that the server has announced, or null. */
+    Server tlsAddress() {
+        PeerFacts.AdminRequests offer = report().facts().adminRequests();
+        return offer == null || offer.tlsPort() == 0 ? null : new Server(address.host(), offer.tlsPort());
     }
 
     public Member withStatus(Status other) {

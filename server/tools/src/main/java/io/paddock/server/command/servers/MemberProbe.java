@@ -53,7 +53,7 @@ record MemberProbe(Probe probe, ClientSettings settings) {
 
     /** Prefers the client port, which tells more. It may be out of reach, or use TLS. */
     private Reply ask(URI url) throws IOException {
-        AdminClient admin = new AdminClient(url, settings, false);
+        AdminClient admin = new AdminClient(url, settings);
         Map<String, Object> config = admin.query("configuration");
         if (config.get("error") instanceof String error) {
             return new Reply(new Member(Member.UNKNOWN_ID, null, new Status(null, error, null), "", url), null);

@@ -125,21 +125,31 @@ public final class MemberSearch {
 
     AdminClient findAdmin() throws IOException, InterruptedException {
         if (!urls.isEmpty()) {
-            return new AdminClient(urls.get(0), settings, false);
+            return new AdminClient(urls.get(0), settings);
         }
         List<Member> named = probe.ask(addresses).stream()
                 .map(Reply::member)
                 .sorted(Comparator.comparing(member -> !member.isServing()))
                 .toList();
         IOException first = null;
+        AdminClient withoutHttp = null;
         for (Member member : named) {
             try {
-                return new Members(named, null, settings).admin(member);
+                AdminClient admin = new Members(named, null, settings).admin(member);
+                // Only an AdminServer admits a caller that is not a super user.
+                if (admin.routes().stream().anyMatch(HttpRoute.class::isInstance)
+                        && (member.isServing() || withoutHttp == null)) {
+                    return admin;
+                }
+                withoutHttp = withoutHttp == null ? admin : withoutHttp;
             } catch (IOException e) {
                 first = first == null ? e : first;
             }
         }
-        throw Objects.requireNonNull(first);
+        if (withoutHttp == null) {
+            throw Objects.requireNonNull(first);
+        }
+        return withoutHttp;
     }
 
     /** Returns whether a server has stated the membership. A server that is not serving may have missed a reconfiguration. */

@@ -5,7 +5,8 @@ import io.paddock.server.admin.PeerFacts;
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,7 +25,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
     /** Either the value or the failure is null. */
     public record Result<T>(Member member, T value, IOException failure) {}
 
-    /** Queries the AdminServers of all members at the same time. */
+    /** Queries all members at the same time. */
     public <T> List<Result<T>> askAll(Parallel.Query<AdminClient, T> query) throws InterruptedException {
         return Parallel.map(
                 list,
@@ -33,15 +34,52 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
                 (member, failure) -> new Result<>(member, null, failure));
     }
 
-    /** Never guesses a port, because the requests carry credentials. The exception says why the AdminServer is out of reach. */
+    /** Never guesses a port, because the requests carry credentials. The exception says why the server is out of reach. */
     public AdminClient admin(Member member) throws IOException {
         if (member.url() != null) {
-            return new AdminClient(member.url(), settings, false);
+            return new AdminClient(member.url(), settings);
         } else if (member.status() == null) {
             throw new IOException("The client port of " + member.name() + " is unknown. Add its address to --server.");
         } else if (!member.isRunning()) {
             throw new IOException(member.status().problem());
         }
+        AdminRoute http;
+        try {
+            http = httpRoute(member);
+        } catch (IOException outOfReach) {
+            if (member.report().facts().adminRequests() == null) {
+                throw outOfReach;
+            }
+            http = AdminRoute.missing(outOfReach.getMessage());
+        }
+        return new AdminTarget(member, null).client(http, settings);
+    }
+
+    /**
+     * Returns the admin commands of the local server, even if its client port does not respond.
+     *
+     * @param url where the configuration puts the AdminServer; null if it is disabled
+     */
+    public static AdminClient localAdmin(LocalConfig config, URI url, ClientSettings settings)
+            throws InterruptedException {
+        ClientSettings local = settings.forPort(config.values().isSecure());
+        Member member;
+        try {
+            member = new MemberProbe(local.probe(), local)
+                    .ask(List.of(config.clientAddress()))
+                    .get(0)
+                    .member();
+        } catch (IOException noClientPort) {
+            member = new Member(Member.UNKNOWN_ID, null, null, "", url);
+        }
+        AdminRoute http = url == null
+                ? AdminRoute.missing(
+                        "The server has admin.enableServer=false, so only a super user on its client port can run this command.")
+                : HttpRoute.found(url, local, true);
+        return new AdminTarget(member, config).client(http, local);
+    }
+
+    private AdminRoute httpRoute(Member member) throws IOException {
         PeerFacts facts = PeerFacts.parse(member.peer());
         if (facts.admin() == null) {
             throw new IOException("The AdminServer of " + member.name()
@@ -50,26 +88,32 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
                             : " is not running. Check admin.enableServer and the server's log."));
         }
         String host = member.address().host();
-        boolean isLocal = isThisMachine(host);
+        boolean isLocal = MemberSearch.isThisMachine(InetAddress.getByName(host));
         if (facts.admin().loopbackOnly() && !isLocal) {
             throw new IOException("The AdminServer of " + member.name() + " listens only on the loopback address of "
                     + host + ". Run the command there, or set admin.serverAddress.");
         }
-        boolean viaLoopback =
-                facts.admin().loopbackOnly() && !InetAddress.getByName(host).isLoopbackAddress();
+        // The host's name may resolve to 127.0.1.1, while the AdminServer listens on 127.0.0.1.
+        boolean viaLoopback = facts.admin().loopbackOnly()
+                && !listensOnLoopback(host, facts.admin().port());
         Server admin =
                 new Server(viaLoopback ? "localhost" : host, facts.admin().port());
         Matcher path = COMMAND_PATH.matcher(member.peer());
         URI url = URI.create((facts.admin().https() ? "https://" : "http://")
                 + admin
                 + (path.find() ? path.group(1) : AdminClient.DEFAULT_PATH));
-        return new AdminClient(url, settings, isLocal);
+        return HttpRoute.found(url, settings, isLocal);
     }
 
-    private static boolean isThisMachine(String host) throws IOException {
-        InetAddress address = InetAddress.getByName(host);
-        return address.isLoopbackAddress()
-                || address.isAnyLocalAddress()
-                || NetworkInterface.getByInetAddress(address) != null;
+    private static boolean listensOnLoopback(String host, int port) {
+        try (Socket socket = new Socket()) {
+            InetAddress address = InetAddress.getByName(host);
+            if (address.isLoopbackAddress()) {
+                socket.connect(new InetSocketAddress(address, port), 1_000);
+            }
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.paddock.client.Client;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.TextFile;
+import io.paddock.common.login.JaasSection;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import java.io.ByteArrayInputStream;
@@ -94,22 +95,40 @@ public final class ServerOptions {
         return new MemberSearch(addresses, urls, local, settings(terminal));
     }
 
-    /** Returns the AdminServer of the first named server that has one within reach. */
+    /** Returns the admin commands of one of the named servers. */
     public AdminClient admin(Terminal terminal) throws IOException, InterruptedException {
         return search(terminal).findAdmin();
     }
 
     /** Opens a session with any of the servers that are serving. */
     public Client openSession(Terminal terminal) throws IOException, InterruptedException {
-        List<Member> members = members(terminal).list();
-        String serving = members.stream()
+        List<Member> serving = members(terminal).list().stream()
                 .filter(member -> member.isServing() && member.address() != null && !member.isDrained())
-                .map(member -> member.address().toString())
-                .collect(Collectors.joining(","));
+                .toList();
         if (serving.isEmpty()) {
             throw new IOException("No server accepts sessions. paddock status shows why.");
         }
-        return settings(terminal).builder(serving, terminal::warn).open();
+        List<Server> secure = serving.stream()
+                .map(Member::tlsAddress)
+                .filter(Objects::nonNull)
+                .toList();
+        boolean movesToTls = settings.wantsTls() && !settings.usesTls() && !secure.isEmpty();
+        if (!movesToTls && settings.withholdsPassword()) {
+            throw new IOException(
+                    "The client settings say TLS, so the password cannot go to a plaintext port. Pass a TLS port to --server.");
+        }
+        List<Server> all =
+                movesToTls ? secure : serving.stream().map(Member::address).toList();
+        // Certificates and Kerberos principals rarely name localhost.
+        boolean usesLocalhost = isNamed() || (!movesToTls && JaasSection.file() == null);
+        List<Server> named = all.stream()
+                .filter(address -> usesLocalhost || !address.host().equals("localhost"))
+                .toList();
+        String addresses =
+                (named.isEmpty() ? all : named).stream().map(Server::toString).collect(Collectors.joining(","));
+        return settings.forPort(movesToTls || settings.usesTls())
+                .builder(addresses, terminal::warn)
+                .open();
     }
 
     /** Returns the client properties and the credentials. */
@@ -119,8 +138,7 @@ public final class ServerOptions {
                     Objects.toString(clientConfiguration, null), System.getProperties(), credentials(terminal));
             if (server == null) {
                 // The local address is the plaintext port if there is one, whatever the clients' properties say.
-                boolean secure = LocalConfig.read(terminal).values().isSecure();
-                settings.properties().setProperty("zookeeper.client.secure", Boolean.toString(secure));
+                settings = settings.forPort(LocalConfig.read(terminal).values().isSecure());
             }
         }
         return settings;

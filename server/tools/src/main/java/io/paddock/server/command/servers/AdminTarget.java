@@ -1,0 +1,106 @@
+package io.paddock.server.command.servers;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.common.login.JaasSection;
+import io.paddock.server.admin.PeerFacts;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The server that a command is meant for. Another server may have taken its port, or may be behind the same address.
+ *
+ * @param local null unless the user means the server of this configuration
+ */
+record AdminTarget(Member member, LocalConfig local) {
+
+    /** @param http the route to the AdminServer, which may be unusable */
+    AdminClient client(AdminRoute http, ClientSettings settings) {
+        List<AdminRoute> routes = new ArrayList<>(List.of(http));
+        if (offer() != null) {
+            boolean https =
+                    http instanceof HttpRoute route && route.url().getScheme().equals("https");
+            // A trust store for HTTPS is a TLS setting too.
+            boolean wantsTls = settings.wantsTls()
+                    || (https && settings.properties().getProperty("zookeeper.ssl.trustStore.location") != null);
+            Server tlsAddress = wantsTls && !settings.usesTls() ? member.tlsAddress() : null;
+            ClientSettings chosen = new ClientSettings(settings.properties(), settings.auth(), wantsTls)
+                    .forPort(settings.usesTls() || tlsAddress != null);
+            // HTTPS protects a password better than a plaintext port, and an anonymous caller is no super user.
+            boolean prefersHttp =
+                    !chosen.usesTls() && (https || (settings.auth().isEmpty() && JaasSection.file() == null));
+            routes.add(
+                    prefersHttp ? 1 : 0,
+                    new ClientPortRoute(tlsAddress == null ? member.address() : tlsAddress, kerberosHost(), chosen));
+        }
+        return new AdminClient(
+                offer() == null && http instanceof HttpRoute route
+                        ? route.url().toString()
+                        : String.valueOf(member.address()),
+                routes,
+                this);
+    }
+
+    /** A server's principal names the host of its server line, even if a command reaches it at localhost. */
+    private String kerberosHost() {
+        Ensemble ensemble = ServerStatus.membership(member.peer());
+        Peer own = ensemble == null ? null : ensemble.peer(member.id());
+        return member.address().host().equals("localhost") && own != null && !own.hasWildcard()
+                ? own.addresses().get(0).host()
+                : member.address().host();
+    }
+
+    /** Every other server refuses a command with these parameters. */
+    Map<String, String> withInstance(Map<String, String> parameters) {
+        Map<String, String> all = new LinkedHashMap<>(parameters);
+        if (offer() != null) {
+            all.put("instance", offer().instance());
+        }
+        return all;
+    }
+
+    /** Takes the response to the command {@code configuration}, which every release has. It is an error without a quorum. */
+    void check(Map<String, Object> reached) throws IOException {
+        if (offer() == null && !reached.containsKey("server_id")) {
+            throw new IOException(Objects.toString(reached.get("error"), "The admin port belongs to another program."));
+        }
+        long id = reached.get("server_id") instanceof Long stated ? stated : member.id();
+        if ((member.id() != Member.UNKNOWN_ID && id != member.id()) || (local != null && !isLocal(id, reached))) {
+            throw new AdminRoute.Unusable(
+                    "The command is meant for " + (local == null ? member.name() : "the server of " + local.file())
+                            + ", but reached another server (ID " + id + ", data in "
+                            + reached.getOrDefault("data_dir", "an unknown directory")
+                            + "). Nothing was changed. Give each server its own clientPort and admin.serverPort, or pass --server.",
+                    null);
+        }
+    }
+
+    private boolean isLocal(long id, Map<String, Object> reached) throws IOException {
+        if (id > 0 && local.id() != Member.UNKNOWN_ID && id != local.id()) {
+            return false;
+        }
+        // A relative dataDir depends on the server's working directory, and a container has paths of its own.
+        File own = new File(local.values().value(Keys.DATA_DIR), "version-2");
+        File other = new File(String.valueOf(reached.get("data_dir")));
+        if (local.file() != null && own.isAbsolute() && other.exists()) {
+            return own.exists() && Files.isSameFile(own.toPath(), other.toPath());
+        }
+        return offer() != null
+                || local.file() == null
+                || local.values().isSecure()
+                || local.values().port().equals(String.valueOf(reached.get("client_port")));
+    }
+
+    private PeerFacts.AdminRequests offer() {
+        return member.report().facts().adminRequests();
+    }
+}

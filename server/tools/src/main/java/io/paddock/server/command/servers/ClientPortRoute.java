@@ -1,0 +1,63 @@
+package io.paddock.server.command.servers;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.client.SaslLogin;
+import io.paddock.common.login.SaslFailure;
+import io.paddock.common.login.SaslInitiator;
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.common.tls.TlsContext;
+import io.paddock.common.tls.TlsFailure;
+import io.paddock.server.admin.AdminConnection;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import javax.net.ssl.SSLException;
+import javax.security.sasl.SaslException;
+
+/**
+ * The route over a client port, with the TLS, SASL and credentials of any other client.
+ *
+ * @param kerberosHost the host in the server's principal
+ */
+record ClientPortRoute(Server address, String kerberosHost, ClientSettings settings) implements AdminRoute {
+
+    @Override
+    public Response send(AdminRequest request) throws IOException {
+        String advice =
+                "Authenticate as the user that zoo.cfg names in DigestAuthenticationProvider.superDigest (--user super),"
+                        + " X509AuthenticationProvider.superUser or superUser (SASL).";
+        if (settings.withholdsPassword()) {
+            advice = "The plaintext port " + address + " got no password, because the client settings say TLS.";
+        }
+        SaslInitiator sasl = null;
+        byte[] token = null;
+        try { // Before the connection, because the KDC may be slow.
+            SaslLogin login = SaslLogin.ofProperties(settings.properties()).orElse(null);
+            sasl = login == null ? null : login.begin(new InetSocketAddress(kerberosHost, address.port()));
+            token = sasl == null ? null : sasl.first();
+        } catch (SaslException | IllegalArgumentException e) { // The other credentials may be enough.
+            advice = "SASL authentication failed: " + SaslFailure.reason(e) + ". " + advice;
+        }
+        AdminConnection connection = new AdminConnection();
+        boolean mayHaveRun = false;
+        try {
+            TlsContext tls = settings.usesTls() ? settings.tls(!address.host().equals("localhost")) : null;
+            connection.connect(new InetSocketAddress(address.host(), address.port()), tls, (int)
+                    AdminClient.RESPONSE_LIMIT.toMillis());
+            connection.authenticate(sasl, token);
+            String[] auth = settings.auth().split(" ", 2);
+            if (auth.length == 2 && !settings.withholdsPassword()) {
+                connection.authenticate(auth[0], auth[1].getBytes(StandardCharsets.UTF_8));
+            }
+            mayHaveRun = request.post();
+            return new Response(connection.send(request), connection, advice);
+        } catch (IOException e) {
+            connection.close();
+            String message = "The request to " + address + " failed: "
+                    + (e instanceof SSLException ? TlsFailure.explanation(e, "server") : e.getMessage());
+            throw mayHaveRun
+                    ? new IOException(message + ". It may have taken effect; check paddock status.", e)
+                    : new Unusable(message, e);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.paddock.server.command.servers;
+
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.common.tls.TlsContext;
+import io.paddock.common.tls.TlsFailure;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+
+/**
+ * The route to an AdminServer.
+ *
+ * @param url the URL below which the commands are, without a slash at the end
+ * @param isLocal the server runs on this machine, so its certificate need not name the address in the URL
+ * @param sendsPassword false if the password must not take this route
+ */
+record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean sendsPassword) implements AdminRoute {
+
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+
+    static {
+        System.setProperty("sun.net.http.retryPost", "false"); // A repeated shed would close more connections.
+    }
+
+    /** For a URL that the user has not named. */
+    static HttpRoute found(URI url, ClientSettings settings, boolean isLocal) {
+        return new HttpRoute(url, settings, isLocal, url.getScheme().equals("https") || !settings.wantsTls());
+    }
+
+    @Override
+    public AdminRoute anonymous() {
+        return new HttpRoute(url, settings, isLocal, false);
+    }
+
+    @Override
+    public Response send(AdminRequest request) throws IOException {
+        HttpURLConnection http = (HttpURLConnection)
+                URI.create(url + "/" + request.target()).toURL().openConnection(Proxy.NO_PROXY);
+        if (http instanceof HttpsURLConnection https) {
+            TlsContext tls = settings.tls(!isLocal);
+            if (!tls.settings().checksServerName()) {
+                https.setHostnameVerifier((host, session) -> true);
+            }
+            https.setSSLSocketFactory(tls.sslContext().getSocketFactory());
+        }
+        http.setRequestMethod(request.post() ? "POST" : "GET");
+        http.setInstanceFollowRedirects(false);
+        http.setConnectTimeout(CONNECT_TIMEOUT_MS);
+        http.setReadTimeout((int) AdminClient.RESPONSE_LIMIT.toMillis());
+        http.setRequestProperty("Authorization", authorization());
+        try {
+            int status = http.getResponseCode();
+            InputStream body =
+                    status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream();
+            return new Response(
+                    status,
+                    new FilterInputStream(body == null ? InputStream.nullInputStream() : body) {
+                        @Override
+                        public void close() {
+                            http.disconnect();
+                        }
+                    },
+                    sendsPassword || settings.auth().isEmpty()
+                            ? "The command needs all permissions on /; set for example ZOO_AUTH='digest super:password'"
+                            : "The AdminServer got no password, because the client settings say TLS. To send it unencrypted, name the URL "
+                                    + url);
+        } catch (IOException e) {
+            String message = e instanceof SSLException
+                    ? "TLS connection to " + url + " failed: " + TlsFailure.explanation(e, "server")
+                            + ". Pass the zookeeper.ssl.* stores with --client-configuration."
+                    : "no response from " + url + ": " + e.getMessage()
+                            + ". Check that the server runs, and that its log says \"Started AdminServer\"";
+            throw request.post() ? new IOException(message, e) : new Unusable(message, e);
+        }
+    }
+
+    /** Without credentials the caller is known by its address, which is enough while the root has its default ACL. */
+    private String authorization() throws Unusable {
+        if (!sendsPassword || settings.auth().isEmpty()) {
+            return "ip";
+        } else if (settings.auth().split(" ", -1).length > 2) {
+            throw new Unusable("The AdminServer does not accept credentials that contain a space.", null);
+        }
+        return settings.auth();
+    }
+}
