@@ -73,26 +73,14 @@ is_package_root() {
 
 default_conf_dir=$ZOOKEEPER_PREFIX/conf default_log_dir=$ZOOKEEPER_PREFIX/logs
 if is_package_root; then
-  # shellcheck source=bin/zkRoot.sh
-  . "$ZOOKEEPER_PREFIX/bin/zkRoot.sh" || exit 1
-  (require_root_only "$default_conf_dir" "$default_conf_dir/logback.xml" 2>/dev/null) || default_conf_dir=$ZOOKEEPER_PREFIX/defaults
-  (require_root_only "$default_log_dir" 2>/dev/null) || default_log_dir=$(readlink -f "$default_log_dir")-root
+  # shellcheck source=server/src/deb/zkRoot.sh
+  . "$ZOOKEEPER_PREFIX/bin/zkRoot.sh" || exit 1 # Only the package has this file.
 else
   require_root_only() { :; }
+  require_root_only_conf() { :; }
+  require_root_only_data() { :; }
   reserve_for_root() { :; }
 fi
-
-# require_root_only_conf DIRECTORY: the directory is on the class path, and these files can run code.
-require_root_only_conf() {
-  require_root_only "$1" "$1/zookeeper-env.sh" "$1/java.env" "$1/logback.xml"
-}
-
-# require_root_only_data CONFIG: after read_config, for a script that creates files in the server's directories.
-require_root_only_data() {
-  require_root_only "$1"
-  reserve_for_root directory "$cfg_data_dir" "$cfg_data_log_dir" \
-    "${cfg_data_dir:+$cfg_data_dir/version-2}" "${cfg_data_log_dir:+$cfg_data_log_dir/version-2}"
-}
 
 require_root_only_conf "$ZOOCFGDIR"
 zk_env_config=$ZOOCFGDIR/zoo.cfg
@@ -158,10 +146,6 @@ native_access=
 if [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 24 ]; then
   native_access=--enable-native-access=ALL-UNNAMED
 fi
-
-# For every program but the server. Logback prints its status to standard output if logback.xml has debug="true" or causes a
-# warning, and scripts parse that output. JVMFLAGS=-Dlogback.debug=true shows the status again.
-quiet_logback=(-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener -Dlogback.debug=false)
 
 chosen_server_heap=$ZK_SERVER_HEAP chosen_client_heap=$ZK_CLIENT_HEAP
 ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-1000}
@@ -251,31 +235,19 @@ use_jars() {
     echo "Error: there is no folder $ZOOKEEPER_PREFIX/lib with the jars of the server." >&2
     exit 1
   fi
-  build_clone
+  # shellcheck source=.mvn/first-build.sh
+  . "$ZOOKEEPER_PREFIX/.mvn/first-build.sh" && build_clone || exit 1
   find_class_path
 }
 
-# make_private_folder FOLDER...: creates those that are missing, for the owner only, because they will hold znode data.
-# Parents get the usual mode, and a folder that exists keeps its mode.
-make_private_folder() {
-  # shellcheck disable=SC2174
-  [ $# -eq 0 ] || mkdir -p -m 700 "$@"
-}
-
-# make_log_folder FLAGS: if they name it. Java does not start when it cannot write a log that it is asked for.
-make_log_folder() {
-  case $1 in
-    *"$ZOO_LOG_DIR"*) mkdir -p "$ZOO_LOG_DIR" 2>/dev/null ;;
-  esac
-}
-
 # take_values PREFIX OUTPUT: sets the variable PREFIX_NAME for each line "paddock:NAME=VALUE" (see the class ScriptValues).
+# It skips empty values, for which the printf of bash 3.2 would assign its previous output.
 take_values() {
   local LC_ALL=C line rest=$2$'\n'
   while [ -n "$rest" ]; do
     line=${rest%%$'\n'*}
     rest=${rest#*$'\n'}
-    if [[ $line =~ ^paddock:([a-z_]+)=(.*)$ ]]; then
+    if [[ $line =~ ^paddock:([a-z_]+)=(.+)$ ]]; then
       printf -v "$1_${BASH_REMATCH[1]}" %b "${BASH_REMATCH[2]}"
     fi
   done
@@ -289,83 +261,41 @@ explain_java_failure() {
   esac
 } >&2
 
-# read_config FILE: sets the cfg_ variables from a zoo.cfg, through the server's parser. Fails if Java cannot run.
-read_config() {
+# In the C locale, as under cron, or in one that is not installed, Java would lose the characters of a path that are not ASCII.
+use_utf_8() {
+  local letter=$'\xc3\xbc'
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+    C | POSIX | *[Uu][Tt][Ff]*) [ "${#letter}" = 1 ] || export LC_ALL=C.UTF-8 ;;
+  esac
+} 2>/dev/null
+
+# run_helper CLASS ARGUMENT...: becomes a small JVM. The server's options, such as an agent with a port, could keep it from starting.
+run_helper() {
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  exec "$JAVA" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" "$@"
+}
+
+# ask_java PREFIX COMMAND...: runs a Java program, and takes the values that it prints. Fails if Java cannot run.
+ask_java() {
   local output
-  cfg_data_dir='' cfg_data_log_dir='' cfg_pid_dir='' cfg_myid='' cfg_member=false cfg_sync_limit='' cfg_tick_time=''
-  cfg_port='' cfg_address='' cfg_ssl='' cfg_port_search=''
   use_jars
-  if ! output=$(
-    # Options that are meant for the server, such as an agent with a port, could keep this JVM from starting.
-    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-    # In the C locale, as under cron, Java could not open myid or a dynamic file whose path is not ASCII.
-    locale=()
-    case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
-      C | POSIX) locale=(env LC_ALL=C.UTF-8) ;;
-    esac
-    exec "${locale[@]}" "$JAVA" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" \
-      io.paddock.server.runtime.scripts.ConfigQuery 2>&1 <"$1"
-  ); then
-    explain_java_failure "${output:-Error: $JAVA could not read $1.}"
+  if ! output=$(use_utf_8; "${@:2}" 2>&1); then
+    explain_java_failure "${output:-Error: $JAVA failed without a message.}"
     return 1
   fi
-  take_values cfg "$output"
+  take_values "$1" "$output"
+}
+
+# read_config FILE: sets the cfg_ variables from a zoo.cfg, through the server's parser.
+read_config() {
+  cfg_data_dir='' cfg_data_log_dir='' cfg_pid_dir='' cfg_member=false cfg_port='' cfg_address='' cfg_ssl=''
+  ask_java cfg run_helper io.paddock.server.runtime.scripts.ConfigQuery <"$1"
 }
 
 # True if nobody chose a configuration and there is none. A broken link or an unreadable directory may hide one.
 has_no_config() {
   $ZOOCFG_IS_DEFAULT && [ ! -e "$ZOOCFG" ] && [ ! -L "$ZOOCFG" ] \
     && { [ -x "$ZOOCFGDIR" ] || { [ ! -e "$ZOOCFGDIR" ] && [ ! -L "$ZOOCFGDIR" ]; }; }
-}
-
-# Sets data_dir, data_log_dir and config, which is empty for the built-in defaults. Exits on failure.
-find_data() {
-  config=$ZOOCFG
-  if [ -r "$ZOOCFG" ]; then
-    read_config "$ZOOCFG" || exit 1
-    require_root_only "$ZOOCFG"
-    data_dir=$cfg_data_dir
-    data_log_dir=$cfg_data_log_dir
-    if [ -z "$data_dir" ]; then
-      echo "Error: there is no dataDir in $ZOOCFG" >&2
-      exit 1
-    fi
-  elif has_no_config; then
-    # shellcheck source=bin/zkDefaults.sh
-    . "$ZOOBINDIR/zkDefaults.sh"
-    check_defaults >&2 || exit 1
-    config=
-    data_dir=$ZOO_EMBEDDED_DATADIR
-  else
-    echo "Error: the configuration file $ZOOCFG does not exist or cannot be read." >&2
-    exit 1
-  fi
-  data_log_dir=${data_log_dir:-$data_dir}
-}
-
-# After read_config, or with an empty config. Sets port, address and ssl: where the server accepts clients. Exits on failure.
-find_client_port() {
-  port=2181 address=localhost ssl=false
-  [ -n "$config" ] || return 0
-  port=$cfg_port address=$cfg_address ssl=$cfg_ssl
-  printf %s "$cfg_port_search"
-  if [ -z "$port" ]; then
-    echo "Unable to find either secure or unsecure client port in any configs. Terminating."
-    exit 1
-  fi
-}
-
-# run_client CLASS ARGUMENT...: runs a program that connects to a server.
-run_client() (
-  set -f
-  # shellcheck disable=SC2086 # The flags are words, not patterns.
-  exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" \
-    $CLIENT_JVMFLAGS $JVMFLAGS "$@"
-)
-
-# ask_server COMMAND: after find_client_port. Prints the response to a four-letter command.
-ask_server() {
-  run_client io.paddock.server.command.servers.FourLetterMain "$address" "$port" "$1" "$ssl"
 }
 
 # find_memory [ROOT]: sets memory_total and memory_free for this process, in kB, and memory_limited, which is true if the total is
@@ -412,36 +342,56 @@ find_tool_heap() {
   ((3 * memory_free <= memory_total || memory_free < 256 * 1024)) || tool_heap=-Xmx$((memory_free * 3 / 4 / 1024))m
 }
 
-# run_tool CLASS ARGUMENT...: becomes a program that reads files. As with ZooKeeper it gets no flags but JVMFLAGS.
-run_tool() {
-  local stream terminals='' collector=-XX:+UseSerialGC
-  use_jars
-  make_log_folder "$JVMFLAGS"
-  # Which of its streams are terminals Java cannot tell one by one.
-  for stream in 1 2; do [ ! -t "$stream" ] || terminals+=$stream; done
-  # Java refuses to start with two of them.
-  case "$JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
-    *-XX:+Use*GC*) collector= ;;
-  esac
-  find_tool_heap "$JVMFLAGS"
-  # If memory runs out beside a server, Linux ends this process and not the server.
-  { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
-  set -f
-  # shellcheck disable=SC2086 # The flags are words, not patterns.
-  exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dpaddock.toolkit.terminals=$terminals" \
-    -Dzookeeper.console.threshold=ERROR "${quiet_logback[@]}" $collector -XX:-UsePerfData \
-    $tool_heap ${tool_heap:+-Xmn32m} -cp "$CLASSPATH" $JVMFLAGS "$@"
+# remove_jmx VARIABLE...: removes the flags of JMX, and of the agents that export it, because the server holds their ports.
+remove_jmx() {
+  local name start='(-Dcom[.]sun[.]management[.]|-javaagent:[^[:space:]=]*(jmx|jolokia))'
+  local flag="[[:space:]]($start([^[:space:]\"']|\"[^\"]*\"|'[^']*')*|\"${start}[^\"]*\"|'${start}[^']*')"
+  for name; do
+    while [[ " ${!name}" =~ ^(.*)$flag(.*)$ ]]; do
+      printf -v "$name" '%s ' "${BASH_REMATCH[1]}${BASH_REMATCH[${#BASH_REMATCH[@]} - 1]}"
+    done
+  done
 }
 
-# find_client_flags: sets flags for a program that queries servers. Of JVMFLAGS it gets only the properties: the other flags
-# may take the server's whole heap, open its JMX port or overwrite its GC log.
-find_client_flags() {
-  local flag
-  set -f # The flags are words, not patterns.
-  flags=$CLIENT_JVMFLAGS
-  for flag in $JVMFLAGS; do
-    [[ $flag != -D* || $flag == -Dcom.sun.management.* ]] || flags="$flags $flag"
-  done
+# run_java CLIENT_FLAGS SERVER_FLAGS CLASS ARGUMENT...: becomes any program but the server. The flags override java_options.
+java_options=() java_collector=-XX:+UseSerialGC
+run_java() {
+  local own=$1 shared=$2 stream terminals='' server="$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS"
+  use_jars
+  # A client may have a JMX port of its own.
+  [[ $own =~ jmxremote[.]port=[0-9]+ && "$server jmxremote.port=$JMXPORT " != *"${BASH_REMATCH[0]}"[!0-9]* ]] || remove_jmx own
+  remove_jmx shared JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  # Java does not start if it cannot write a log that the flags ask for, or with two collectors. A file of options may name one.
+  [[ "$own $shared" != *"$ZOO_LOG_DIR"* ]] || mkdir -p "$ZOO_LOG_DIR" 2>/dev/null
+  case " $own $shared $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+    *-XX:+Use*GC* | *AggressiveHeap* | *" @"* | *OptionsFile=* | *-XX:Flags=*) java_collector= ;;
+  esac
+  # Java cannot tell which of its streams are terminals.
+  for stream in 0 1 2; do [ ! -t "$stream" ] || terminals+=$stream; done
+  set -f
+  # Logback prints its status to standard output if logback.xml has debug="true" or causes a warning, and scripts parse that
+  # output. JVMFLAGS=-Dlogback.debug=true shows the status again. Netty's flight recorder events would take 0.1 s.
+  # shellcheck disable=SC2086 # The flags are words, not patterns.
+  exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" -Dpaddock.{shell,toolkit}.terminals="$terminals" -Dio.netty.jfr.enabled=false \
+    -Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener -Dlogback.debug=false \
+    $java_collector -XX:-UsePerfData $native_access "${java_options[@]}" -cp "$CLASSPATH" $own $shared "${@:3}"
+}
+
+# run_client CLASS ARGUMENT...: becomes a short program that connects to a server.
+run_client() {
+  run_java "-XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS" "$JVMFLAGS" "$@"
+}
+
+# yield_memory: if memory runs out beside a server, Linux ends this process and not the server.
+yield_memory() {
+  { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
+}
+
+# run_tool CLASS ARGUMENT...: becomes a program that reads files. As with ZooKeeper it gets no flags but JVMFLAGS.
+run_tool() {
+  find_tool_heap "$JVMFLAGS"
+  yield_memory
+  run_java "-Dzookeeper.console.threshold=ERROR ${tool_heap:+$tool_heap -Xmn32m}" "$JVMFLAGS" "$@"
 }
 
 # find_class_archive NAME: sets class_archive, the file with the classes of these jars as this Java lays them out in memory:
@@ -513,7 +463,7 @@ make_class_archive() {
   # With the log configuration that most servers have, and without what the environment adds to every Java.
   if (
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-    echo 1000 >/proc/self/oom_score_adj # If memory runs out Linux ends this process, and not the server.
+    yield_memory
     exec nice -n "${2:-19}" "$JAVA" -Xmx64m "-XX:ArchiveClassesAtExit=$work/classes.jsa" $native_access \
       "-Dlogback.configurationFile=$default_conf_dir/logback.xml" "-Dzookeeper.log.dir=$work" -cp "$jars" \
       "$1" "$work"
@@ -525,101 +475,6 @@ make_class_archive() {
   fi
   rm -rf "$work"
 } >/dev/null 2>&1 </dev/null
-
-# Builds only what the scripts run: see the profile first-start in pom.xml.
-run_first_build() (
-  cd "$ZOOKEEPER_PREFIX" || exit
-  # The build is too short for the optimizing compiler and a concurrent collector to pay off. Java refuses two collectors.
-  tuning=-XX:TieredStopAtLevel=1
-  case "$MAVEN_OPTS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS $(cat ~/.mavenrc /etc/mavenrc 2>/dev/null)" in
-    *-XX:+Use*GC*) ;;
-    *) tuning+=" -XX:+UseSerialGC" ;;
-  esac
-  # The collector "bf" lets Maven 3.9 download POMs in parallel.
-  MAVEN_OPTS="$tuning $MAVEN_OPTS" exec ./mvnw -B -Dpaddock.firstStart -P-lint -Dmaven.test.skip \
-    -Daether.dependencyCollector.impl=bf -pl server -am package
-)
-
-# Shows each step of the build, a dot for each file that Maven downloads, and any warnings and errors.
-build_clone() {
-  local line dots='' started=$SECONDS
-  echo "This clone has not been built yet: building the server, once." >&2
-  echo "This usually takes less than a minute on two cores, including the downloads." >&2
-  run_first_build 2>&1 | while IFS= read -r line; do
-    case $line in
-      Downloaded* | *"] Downloaded "*)
-        dots=.
-        printf . >&2
-        continue
-        ;;
-      "[INFO] Building Paddock"*) line="  ${line#"[INFO] "}" ;;
-      "[INFO] Compiling "*" source files"*)
-        line=${line#"[INFO] "}
-        line="    ${line%% with *}"
-        ;;
-      "[INFO] Copying files to "*) line="    Copying the jars to server/target/paddock" ;;
-      "[WARNING]"* | "[ERROR]"* | mvnw:*) ;;
-      *) continue ;;
-    esac
-    [ -z "$dots" ] || echo >&2
-    dots=
-    printf '%s\n' "$line" >&2
-  done
-  if [ "${PIPESTATUS[0]}" -ne 0 ] || [ ! -d "$ZOO_LIB_DIR" ]; then
-    echo "Error: the build failed; run ./mvnw -DskipTests -pl server -am package in $ZOOKEEPER_PREFIX to see all of it." >&2
-    exit 1
-  fi
-  echo "Built in $((SECONDS - started)) s." >&2
-}
-
-# is_alive PID: a process of that number exists and is not just waiting for its parent to notice its end.
-is_alive() {
-  local stat
-  case $1 in '' | *[!0-9]*) return 1 ;; esac
-  if [ -r "/proc/$1/stat" ] && stat=$(cat "/proc/$1/stat" 2>/dev/null); then
-    stat=${stat##*) }
-    [ "${stat%% *}" != Z ]
-  else
-    # ps also finds the processes of other users, whom kill may not ask.
-    kill -0 "$1" 2>/dev/null || { command -v ps >/dev/null && ps -p "$1" >/dev/null 2>&1; }
-  fi
-}
-
-# is_server_of PID DATADIR CONFIG: the process is alive and a server with that configuration file, or of that data
-# directory. Numbers of processes are used again, after a restart of the machine above all: a pid file alone says nothing.
-is_server_of() {
-  local argument base=
-  is_alive "$1" || return 1
-  if [ -r "/proc/$1/cmdline" ]; then
-    argument=$(tr '\0' '\n' <"/proc/$1/cmdline" | tail -n 2)
-    case $argument in
-      *QuorumPeerMain$'\n'* | *ZooKeeperServerMain$'\n'* | --embedded$'\n'*) argument=${argument#*$'\n'} ;;
-      *) return 1 ;;
-    esac
-    base=/proc/$1/cwd/
-  elif command -v ps >/dev/null; then
-    argument=$(ps -ww -p "$1" -o command= 2>/dev/null)
-    case $argument in
-      *"QuorumPeerMain "*) argument=${argument##*"QuorumPeerMain "} ;;
-      *"ZooKeeperServerMain "*) argument=${argument##*"ZooKeeperServerMain "} ;;
-      *) return 1 ;;
-    esac
-    argument=${argument#--embedded }
-  else
-    return 0
-  fi
-  is_same "$argument" "$2" "$base" || is_same "$argument" "$3" "$base" \
-    || ([ -f "$argument" ] && read_config "$argument" 2>/dev/null && is_same "$cfg_data_dir" "$2" "$base")
-}
-
-# is_same A B BASE: the same file or folder, where A is relative to BASE.
-is_same() {
-  [ -n "$1" ] && [ -n "$2" ] || return 1
-  case $1 in
-    /*) [ "$1" = "$2" ] || [ "$1" -ef "$2" ] ;;
-    *) [ "$3$1" -ef "$2" ] ;;
-  esac
-}
 
 [ ! -d "$ZOO_LIB_DIR" ] || find_class_path
 

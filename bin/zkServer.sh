@@ -19,9 +19,8 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 # shellcheck source=bin/zkDefaults.sh
 . "$ZOOBINDIR/zkDefaults.sh"
 
-# How long to wait, in seconds, until the server serves; and until it has ended.
+# How long to wait, in seconds, until the server serves.
 start_wait=${ZOO_START_WAIT:-60}
-stop_wait=${ZOO_STOP_WAIT:-60}
 
 # An agent that begins before the server does finds ZooKeeper's MBeans, too. Without one the server sets it itself.
 jmx_beans=-Djavax.management.builder.initial=io.paddock.server.admin.jmx.OnDemandBuilder
@@ -114,7 +113,7 @@ find_config() {
       say ERROR "Error: the configuration file $config does not exist or cannot be read."
       exit 1
     fi
-    if needs_config_values || is_package_root; then
+    if needs_config_values; then
       read_config "$config" || fail_action
     fi
     data_dir=$cfg_data_dir
@@ -129,7 +128,8 @@ find_config() {
 # start-foreground avoids the extra JVM and lets the server create the data directories. That is too late for a JVM log,
 # which may be in one of them. And a missing log or PID directory may be in one, which would get the usual mode as its parent.
 needs_config_values() {
-  [ "$action" != start-foreground ] || [ -n "$ZOO_DATADIR_AUTOCREATE_DISABLE" ] \
+  [[ $action != stop && $action != status ]] || return 1 # ServerScript reads the file itself.
+  [ "$action" != start-foreground ] || is_package_root || [ -n "$ZOO_DATADIR_AUTOCREATE_DISABLE" ] \
     || [ ! -d "$ZOO_LOG_DIR" ] || { [ -n "$ZOOPIDFILE" ] && [ ! -d "$(dirname "$ZOOPIDFILE")" ]; } \
     || jvm_log_folder_may_be_missing
 }
@@ -150,11 +150,7 @@ jvm_log_folder_may_be_missing() (
 )
 
 fail_action() {
-  case $action in
-    start | restart) print_start_result "FAILED TO START" ;;
-    stop) echo "Stopping zookeeper ... FAILED" ;;
-    status) echo "Error contacting service. It is probably not running." ;;
-  esac
+  [[ $action != start && $action != restart ]] || print_start_result "FAILED TO START"
   exit 1
 }
 
@@ -279,12 +275,11 @@ print_start_result() {
 
 start() {
   local pid
-  if [ -f "$pid_file" ]; then
-    pid=$(cat "$pid_file")
-    if is_server_of "$pid" "$data_dir" "$config"; then
-      print_start_result "already running as process $pid."
-      exit 1
-    fi
+  read -r pid 2>/dev/null <"$pid_file"
+  # Another program may have got that process ID since.
+  if [ -n "$pid" ] && { [ -d "/proc/$pid" ] || kill -0 "$pid" 2>/dev/null; } && server_script run_helper running; then
+    print_start_result "already running as process $pid."
+    exit 1
   fi
   reserve_for_root file "$pid_file"
   make_folders
@@ -315,17 +310,9 @@ start() {
   fi
 }
 
-# is_memory_limited [BYTES]: true if a container or a service manager limits the memory of this process, to less than so much, by
-# either version of control groups.
+# is_memory_limited [BYTES]: true if a container or a service manager limits the memory of this process, to less than so much.
 is_memory_limited() {
-  local file limit group
-  group=$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null)
-  for file in memory.max "$group/memory.max" memory/memory.limit_in_bytes; do
-    # Version 1 has a number of 19 digits for none.
-    read -r limit 2>/dev/null <"/sys/fs/cgroup/$file" && [ "$limit" != max ] && [ "${#limit}" -lt 19 ] &&
-      { [ $# -eq 0 ] || [ "$limit" -lt "$1" ]; } && return 0
-  done
-  return 1
+  find_memory '' && $memory_limited && { [ $# -eq 0 ] || ((memory_total * 1024 < $1)); }
 }
 
 # For a script that is about to become the server: makes the archive of classes some seconds later, if the server still runs.
@@ -333,11 +320,13 @@ is_memory_limited() {
 make_class_archive_later() {
   [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] && [ $$ -ne 1 ] && ! is_memory_limited || return 0
   # No child of the server, which would never wait for it; and nobody who waits for the end of the output waits for it.
-  ( (sleep 3 && is_alive $$ && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) >/dev/null 2>&1 </dev/null &)
+  ( (sleep 3 && kill -0 $$ && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) >/dev/null 2>&1 </dev/null &)
 }
 
+# They will hold znode data, so only the owner may read them. Parents get the usual mode, and an existing folder keeps its mode.
 make_data_folders() {
-  make_private_folder ${data_dir:+"$data_dir"} ${data_log_dir:+"$data_log_dir"}
+  # shellcheck disable=SC2174
+  [ -z "$data_dir$data_log_dir" ] || mkdir -p -m 700 ${data_dir:+"$data_dir"} ${data_log_dir:+"$data_log_dir"}
 }
 
 # Makes the folders that start writes to; the server makes what is below them.
@@ -363,9 +352,9 @@ offer_folders() {
 
 # await_start PID REPORT: until the server has written its report, or has ended.
 await_start() {
-  local code console end=$((SECONDS + start_wait))
+  local code console loader progress end=$((SECONDS + start_wait))
   [ ! -t 1 ] || printf 'Starting zookeeper ... '
-  while [ ! -s "$2" ] && [ "$SECONDS" -lt "$end" ] && is_alive "$1"; do
+  while [ ! -s "$2" ] && [ "$SECONDS" -lt "$end" ] && kill -0 "$1" 2>/dev/null; do
     sleep 0.05
   done
   [ ! -t 1 ] || printf '\r'
@@ -374,10 +363,11 @@ await_start() {
     { read -r _ && read -r console; } <"$2"
     [ -z "$console" ] || echo "The console is at $console" >&2
     print_start_result STARTED
-  elif is_alive "$1"; then
+  elif kill -0 "$1" 2>/dev/null; then
     print_start_result STARTED
     echo "Process $1 is running but not serving after $start_wait s. It may be loading a large database; see $out_file" >&2
-    show_load_progress
+    read -r loader progress 2>/dev/null <"$data_dir/paddock.loading"
+    [ "$loader" != "$1" ] || echo "Process $1 is starting. $progress" >&2
   else
     wait "$1"
     code=$?
@@ -386,13 +376,6 @@ await_start() {
     say_why "$code"
     exit 1
   fi
-}
-
-# Fails unless the server has been loading its data for some seconds. A server that was killed leaves its file behind.
-show_load_progress() {
-  local pid progress
-  read -r pid progress 2>/dev/null <"$data_dir/paddock.loading" && is_server_of "$pid" "$data_dir" "$config" || return 1
-  echo "Process $pid is starting. $progress" >&2
 }
 
 # say_why CODE: prints the errors that the server recorded, or else the end of its output, and where to read more.
@@ -412,85 +395,21 @@ say_why() {
   echo "The server exited with exit code $1. Its full output is in $places" >&2
 }
 
+# server_script RUNNER ACTION [FAILURE]: prints what the class ServerScript returns, or FAILURE. Fails if the action has failed.
+# Scripts read the last line, also where both streams are merged. So the details for operators come before the result.
+server_script() {
+  local java_intro='' java_details='' java_result=$3 java_succeeded=false
+  ask_java java "$1" io.paddock.server.command.local.ServerScript "$2" "$config" "$ZOOPIDFILE" "$ZOO_EMBEDDED_DATADIR" \
+    "$ZOOCFG_IS_DEFAULT" "$ZOO_STOP_WAIT"
+  printf %s "$java_intro"
+  printf %s "$java_details" >&2
+  [ -z "$java_result" ] || printf '%s\n' "$java_result"
+  [ "$java_succeeded" = true ]
+}
+
 stop() {
-  local embedded=$ZOO_EMBEDDED_DATADIR/zookeeper_server.pid
   printf 'Stopping zookeeper ... '
-  if [ -f "$pid_file" ]; then
-    stop_process "$pid_file" "$data_dir" "$config"
-  elif $ZOOCFG_IS_DEFAULT && [ -f "$embedded" ]; then
-    # It was started before there was a configuration.
-    stop_process "$embedded" "$ZOO_EMBEDDED_DATADIR" ""
-  else
-    echo "no zookeeper to stop (could not find file $pid_file)"
-  fi
-}
-
-# stop_process PIDFILE DATADIR CONFIG
-stop_process() {
-  local pid end
-  pid=$(cat "$1")
-  if ! is_server_of "$pid" "$2" "$3"; then
-    echo "Process '$pid' from $1 is not running, or is not this server." >&2
-  elif ! kill "$pid"; then
-    echo FAILED
-    exit 1
-  else
-    end=$((SECONDS + stop_wait))
-    while is_alive "$pid"; do
-      if [ "$SECONDS" -ge "$end" ]; then
-        echo FAILED
-        echo "Process $pid is still running $stop_wait s after SIGTERM. Acknowledged writes are on disk, so kill -9 is safe." >&2
-        exit 1
-      fi
-      sleep 0.05
-    done
-  fi
-  rm -f "$1"
-  echo STOPPED
-}
-
-has_client_stores() {
-  local flags="$CLIENT_JVMFLAGS $JVMFLAGS"
-  [[ $flags == *zookeeper.ssl.trustStore.location=* && $flags == *zookeeper.ssl.keyStore.location=* ]]
-}
-
-# Scripts read the last line, also where both streams are merged. So the details for operators come first.
-status() {
-  local output status_mode='' status_details='' status_failure='' pid
-  find_client_port
-  echo "Client port found: $port. Client address: $address. Client SSL: $ssl."
-  use_jars
-  make_log_folder "$CLIENT_JVMFLAGS $JVMFLAGS"
-  if output=$(run_client io.paddock.server.command.status.ScriptStatus "$address" "$port" "$ssl" 2>&1); then
-    take_values status "$output"
-  else
-    status_failure=java status_details=$output$'\n'
-  fi
-  # A server that requires a client certificate may just close the connection.
-  if $ssl && [[ $status_failure == tls || $status_failure == broken ]] && ! has_client_stores; then
-    printf '%s\n' "The client port is a TLS port." \
-      "To connect, this command needs the trust store, and the key store if" \
-      "the server requires client certificates. Set them in CLIENT_JVMFLAGS, for example" \
-      "  -Dzookeeper.ssl.trustStore.location=<file>" \
-      "  -Dzookeeper.ssl.trustStore.password=<password>" \
-      "  -Dzookeeper.ssl.keyStore.location=<file>" \
-      "  -Dzookeeper.ssl.keyStore.password=<password>"
-  fi
-  printf %s "$status_details" >&2
-  if [ -n "$status_mode" ]; then
-    printf %s "$status_mode"
-    return
-  fi
-  pid=$(cat "$pid_file" 2>/dev/null)
-  if [ -n "$status_failure" ] && ! show_load_progress && [ "$status_failure" != tls ] && is_server_of "$pid" "$data_dir" "$config"; then
-    echo "Process $pid is alive and may still be loading its database." >&2
-  fi
-  # A server that responds reports its quarantine itself.
-  if [ -n "$status_failure" ] && [ -e "$data_dir/version-2/paddock.quarantine" ]; then
-    echo "This server is in quarantine, and $data_dir/version-2/paddock.quarantine says why. See docs/runbooks/corrupt-data.md." >&2
-  fi
-  echo "Error contacting service. It is probably not running."
-  exit 1
+  server_script run_helper stop FAILED || exit 1
 }
 
 case $1 in
@@ -552,13 +471,9 @@ case $action in
     start
     ;;
   status)
-    status
+    server_script run_client status "Error contacting service. It is probably not running."
     ;;
   version)
-    use_jars
-    make_log_folder "$JVMFLAGS"
-    set -f
-    # shellcheck disable=SC2086 # The flags are words, not patterns.
-    exec "$JAVA" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS io.paddock.server.admin.Version
+    run_java -XX:TieredStopAtLevel=1 "$JVMFLAGS" io.paddock.server.admin.Version
     ;;
 esac

@@ -152,6 +152,11 @@
                   <dst>/etc/paddock/logback.xml</dst>
                 </data>
                 <data>
+                  <type>file</type>
+                  <src>${project.basedir}/src/deb/zkRoot.sh</src>
+                  <dst>/usr/share/paddock/bin/zkRoot.sh</dst>
+                </data>
+                <data>
                   <!-- For root, which must not load the copy that the user paddock can change. -->
                   <type>file</type>
                   <src>${project.basedir}/../conf/logback.xml</src>

@@ -18,8 +18,10 @@ find_cached_port() {
   if [ -O "$cache" ] && IFS='|' read -r cached_sum ssl port address data_dir <"$cache" && [ "$cached_sum" = "$sum" ]; then
     return
   fi
-  find_data
-  find_client_port >/dev/null
+  read_config "$ZOOCFG" || exit 1
+  # shellcheck disable=SC2154 # read_config sets them.
+  ssl=$cfg_ssl port=$cfg_port address=$cfg_address data_dir=$cfg_data_dir
+  [ -n "$port" ] || exit 1
   { new=$(mktemp "$cache.XXXXXX") && echo "$sum|$ssl|$port|$address|$data_dir" >"$new" && mv -f "$new" "$cache"; } 2>/dev/null
 }
 
@@ -45,7 +47,7 @@ connect() {
 
 ask() {
   if $ssl; then
-    ask_server "$1"
+    (run_client io.paddock.client.FourLetterWord "$address" "$port" "$1" true)
   else
     connect && printf %s "$1" >&3 && cat <&3
   fi

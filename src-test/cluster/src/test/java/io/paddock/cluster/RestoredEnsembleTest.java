@@ -77,19 +77,20 @@ class RestoredEnsembleTest {
 
     /** What {@code zkBackup.sh} runs. */
     private void backup(TestEnsemble ensemble, long sid, Object... words) throws Exception {
-        String data = ensemble.directoryOf(sid).resolve("data").toString();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-cp",
                 Installation.paddock().classPathArgument(),
-                "io.paddock.server.backup.BackupMain",
-                data,
-                data,
-                words[0].equals("take") ? lastZxid(ensemble, sid) : ""));
+                "io.paddock.server.command.PaddockMain",
+                "backup"));
         Stream.of(words).map(Object::toString).forEach(command::add);
         Path output = Files.createTempFile(directory, "backup", ".out");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment()
+                .put(
+                        "PADDOCK_CONFIG",
+                        ensemble.directoryOf(sid).resolve("zoo.cfg").toString());
+        Process process = builder.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
         try {

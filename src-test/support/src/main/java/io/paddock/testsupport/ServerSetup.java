@@ -152,7 +152,9 @@ public final class ServerSetup {
         command.addAll(ClassArchives.ofServer(installation));
         command.add(ClassArchives.COMPILE_LESS);
         command.add("-Dslf4j.provider=io.paddock.client.cli.NoLog");
-        command.addAll(List.of("-cp", installation.classPathArgument(), "io.paddock.server.doctor.DoctorMain"));
+        command.add("-Dpaddock.exitCodeOffset=10");
+        command.addAll(
+                List.of("-cp", installation.classPathArgument(), "io.paddock.server.command.PaddockMain", "doctor"));
         command.add(configuration(port).toString());
         StringJoiner flags = new StringJoiner("' '", "'", "'");
         jvmArguments.forEach(flags::add);

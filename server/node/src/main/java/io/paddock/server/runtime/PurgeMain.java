@@ -41,33 +41,26 @@ public final class PurgeMain {
     private static final String KEEP_ONE = "--keep-one";
 
     private final PrintStream out;
+    private final PrintStream jsonOut;
     private final PrintStream err;
     private long freedBytes;
     private final List<String> removed = new ArrayList<>();
 
-    private PurgeMain(PrintStream out, PrintStream err) {
-        this.out = out;
+    /** With {@code json}, only the result goes to {@code out}. */
+    public PurgeMain(PrintStream out, PrintStream err, boolean json) {
+        this.jsonOut = json ? out : null;
+        this.out = json ? err : out;
         this.err = err;
     }
 
     public static void main(String[] args) {
         List<String> words = new ArrayList<>(List.of(args));
         boolean json = words.remove("--json");
-        PrintStream results = System.out;
-        if (json) {
-            System.setOut(System.err); // The log goes there too.
-        }
-        PurgeMain purge = new PurgeMain(System.out, System.err);
-        int code = purge.run(words.toArray(String[]::new));
-        if (json && code == 0) {
-            Map<String, ?> fields = new TreeMap<>(Map.of("freed_bytes", purge.freedBytes, "removed", purge.removed));
-            results.writeBytes((JsonText.compact(fields) + "\n").getBytes(StandardCharsets.UTF_8));
-        }
-        results.flush();
-        System.exit(code);
+        System.exit(new PurgeMain(System.out, System.err, json).run(words.toArray(String[]::new)));
     }
 
-    private int run(String[] args) {
+    /** Takes the arguments of ZooKeeper's {@code PurgeTxnLog}, and returns its exit code. */
+    public int run(String... args) {
         boolean keepOne = args.length > 0 && args[args.length - 1].equals(KEEP_ONE);
         int paths = args.length - (keepOne ? 1 : 2);
         if (paths < 1 || paths > 2) {
@@ -106,7 +99,23 @@ public final class PurgeMain {
         return 1;
     }
 
-    private int purge(DataDirs directories, int keep) {
+    /** Returns the exit code. */
+    public int purge(DataDirs directories, int keep) {
+        PrintStream log = System.out;
+        System.setOut(jsonOut == null ? log : err);
+        try {
+            int code = removeOldFiles(directories, keep);
+            if (jsonOut != null && code == 0) {
+                Map<String, ?> fields = new TreeMap<>(Map.of("freed_bytes", freedBytes, "removed", removed));
+                jsonOut.writeBytes((JsonText.compact(fields) + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+            return code;
+        } finally {
+            System.setOut(log);
+        }
+    }
+
+    private int removeOldFiles(DataDirs directories, int keep) {
         // No server has been here yet.
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {
             if (!Files.isDirectory(directory)) {

@@ -17,7 +17,18 @@ final class Help {
             new Group(List.of("drain", "undrain"), "Move all clients away for maintenance, or accept them again"),
             new Group(List.of("log", "snapshot"), "Print, repair or compare data files"));
 
+    /** The only commands that a typo may suggest. The others delete data, or take a server or its clients out of service. */
+    private static final String HARMLESS_COMMANDS =
+            "status|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|completion"
+                    + "|member|backup|take|list|verify|export|log|snapshot|dump|summary|compare";
+
+    private static final String DESTRUCTIVE_OPTIONS = "--(force|foreign|keep|keep-one|yes|apply|overwrite|delete.*)";
+
     private Help() {}
+
+    static boolean maySuggest(String name) {
+        return name.startsWith("-") ? !name.matches(DESTRUCTIVE_OPTIONS) : name.matches(HARMLESS_COMMANDS);
+    }
 
     static List<String> of(CommandLine command) {
         if (command.getParent() == null) {
@@ -40,7 +51,7 @@ final class Help {
                 lines.add(String.format("  %-26s %s", String.join(", ", group.commands()), group.text()));
             }
         });
-        lines.add("paddock COMMAND --help lists the options. The manual is docs/operations/paddock.md.");
+        lines.add("paddock help COMMAND lists the options. The manual is docs/operations/paddock.md.");
         return lines;
     }
 }

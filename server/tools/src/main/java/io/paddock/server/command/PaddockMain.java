@@ -1,14 +1,19 @@
 package io.paddock.server.command;
 
 import io.paddock.server.admin.Version;
+import io.paddock.server.command.demo.DemoCommand;
 import io.paddock.server.command.history.HistoryCommand;
 import io.paddock.server.command.history.RestoreSubtreeCommand;
 import io.paddock.server.command.inspect.InspectCommand;
+import io.paddock.server.command.local.BackupCommand;
+import io.paddock.server.command.local.InitCommand;
+import io.paddock.server.command.local.PurgeCommand;
 import io.paddock.server.command.member.MaintenanceCommand;
 import io.paddock.server.command.scripts.ScriptCommands;
 import io.paddock.server.command.session.SessionCommand;
 import io.paddock.server.command.session.SessionsCommand;
 import io.paddock.server.command.status.StatusCommand;
+import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
@@ -16,11 +21,15 @@ import io.paddock.server.command.terminal.UsageError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -40,6 +49,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
             MaintenanceCommand.Undrain.class,
             MaintenanceCommand.Transfer.class,
             MaintenanceCommand.Shed.class,
+            DoctorCommand.class,
+            BackupCommand.class,
+            PurgeCommand.class,
+            InitCommand.class,
+            DemoCommand.class,
         })
 public final class PaddockMain {
 
@@ -66,7 +80,8 @@ public final class PaddockMain {
     private PaddockMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        System.exit(run(Terminal.ofProcess(), arguments));
+        // The offset lets the script tell a result from a JVM that fails to start.
+        System.exit(Integer.getInteger("paddock.exitCodeOffset", 0) + run(Terminal.ofProcess(), arguments));
     }
 
     /** Returns the exit code. */
@@ -83,6 +98,8 @@ public final class PaddockMain {
             terminal.error(describe(e.getCause()));
         } catch (IOException e) {
             terminal.error(describe(e));
+        } catch (InvalidPathException e) {
+            terminal.error(e.getMessage() + ". Set LC_ALL to a locale such as C.UTF-8.");
         } catch (OutOfMemoryError e) {
             terminal.error("Out of memory. Raise the heap, for example with ZK_CLIENT_HEAP=8000 for 8000 MB.");
         }
@@ -93,6 +110,9 @@ public final class PaddockMain {
     public static CommandLine parser() {
         CommandLine parser = new CommandLine(new PaddockMain());
         ScriptCommands.all().forEach(command -> parser.addSubcommand(command.name(), command));
+        parser.getSubcommands()
+                .values()
+                .forEach(each -> each.setOverwrittenOptionsAllowed(each.getCommand() instanceof Aliased));
         return parser.addSubcommand(new CompletionCommand())
                 .setExpandAtFiles(false) // A znode's name or a user's name may begin with @.
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -101,31 +121,61 @@ public final class PaddockMain {
     }
 
     private static Exit parseAndRun(Terminal terminal, String[] arguments) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        boolean isHelpCommand = words.indexOf("help") == 0;
+        if (isHelpCommand) {
+            words.add("--" + words.remove(0));
+        }
         CommandLine named = parser();
+        Aliased alias = Aliased.script(terminal).isEmpty()
+                ? null
+                : nearest(Aliased.class, named.getSubcommands().get(words.get(0)));
+        ParameterException problem;
         try {
-            List<CommandLine> path = named.parseArgs(arguments).asCommandLineList();
+            List<CommandLine> path =
+                    named.parseArgs(words.toArray(String[]::new)).asCommandLineList();
             named = path.get(path.size() - 1);
             if (path.get(0).isVersionHelpRequested()) {
                 terminal.println(Version.summary());
                 return Exit.OK;
+            } else if ((isHelpCommand || alias != null)
+                    && !named.getUnmatchedArguments().isEmpty()) {
+                throw new UnmatchedArgumentException(named, named.getUnmatchedArguments()); // --help hides them.
             }
             boolean wantsHelp = path.stream().anyMatch(CommandLine::isUsageHelpRequested);
-            if (!wantsHelp && named.getCommand() instanceof Subcommand subcommand) {
+            Subcommand subcommand = named.getSubcommands().isEmpty() ? nearest(Subcommand.class, named) : null;
+            if (!wantsHelp && subcommand != null) {
                 return subcommand.run(terminal);
+            } else if (alias == null) {
+                Help.of(named).forEach(wantsHelp ? terminal::println : terminal::note);
+                return wantsHelp ? Exit.OK : Exit.USAGE;
+            } else if (wantsHelp) {
+                return alias.scriptHelp(terminal);
             }
-            Help.of(named).forEach(wantsHelp ? terminal::println : terminal::note);
-            return wantsHelp ? Exit.OK : Exit.USAGE;
+            problem = new ParameterException(named, "A command is missing.");
         } catch (ParameterException e) {
-            return usageError(terminal, e.getCommandLine(), describe(e));
+            problem = e;
         } catch (UsageError e) {
-            return usageError(terminal, named, e.getMessage());
+            problem = new ParameterException(named, e.getMessage());
         }
+        return alias == null ? usageError(terminal, problem) : alias.scriptMisuse(terminal, problem);
     }
 
-    private static Exit usageError(Terminal terminal, CommandLine command, String message) {
-        terminal.error(message);
-        terminal.note("See " + command.getCommandSpec().qualifiedName() + " --help.");
-        return Exit.USAGE;
+    /** Returns the command, or else the nearest one above it, that has this type. Null if there is none. */
+    private static <T> T nearest(Class<T> type, CommandLine command) {
+        if (command == null) {
+            return null;
+        }
+        return type.isInstance(command.getCommand())
+                ? type.cast(command.getCommand())
+                : nearest(type, command.getParent());
+    }
+
+    private static Exit usageError(Terminal terminal, ParameterException problem) {
+        CommandSpec command = problem.getCommandLine().getCommandSpec();
+        terminal.error(describe(problem));
+        terminal.note("See " + command.qualifiedName() + " --help.");
+        return command.exitCodeOnInvalidInput() == Exit.FAILED.code() ? Exit.FAILED : Exit.USAGE;
     }
 
     private static String describe(ParameterException e) {
@@ -139,16 +189,19 @@ public final class PaddockMain {
                 ? "Unknown option "
                 : e.getCommandLine().getSubcommands().isEmpty() ? "Unexpected argument " : "Unknown command ";
         List<String> similar = unmatched.getSuggestions();
-        return kind + word + "." + (similar.isEmpty() ? "" : " Did you mean " + similar.get(0) + "?");
+        return kind + word + "."
+                + (similar.isEmpty() || !Help.maySuggest(similar.get(0))
+                        ? ""
+                        : " Did you mean " + similar.get(0) + "?");
     }
 
-    /** The message of these two exceptions is only the file's name. */
-    private static String describe(IOException e) {
+    /** The message of these exceptions is only the file's name. */
+    static String describe(IOException e) {
         if (e instanceof NoSuchFileException) {
             return e.getMessage() + " does not exist.";
         } else if (e instanceof AccessDeniedException) {
             return "Permission denied: " + e.getMessage() + ". Run the command as the server's user.";
         }
-        return e.getMessage() == null ? e.toString() : e.getMessage();
+        return e.getMessage() == null || e instanceof FileAlreadyExistsException ? e.toString() : e.getMessage();
     }
 }

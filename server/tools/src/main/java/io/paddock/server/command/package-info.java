@@ -1,5 +1,5 @@
 /**
- * {@code bin/paddock}, the one command for operators. {@link io.paddock.server.command.PaddockMain} lists the subcommands, and each has a package.
+ * {@code bin/paddock}, the one command for operators. {@link io.paddock.server.command.PaddockMain} lists the subcommands.
  *
  * <p>Subcommands print through {@code terminal} and reach servers through {@code servers}. Each runs on the main thread of its own process.
  */

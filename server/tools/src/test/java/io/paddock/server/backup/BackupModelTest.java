@@ -379,21 +379,19 @@ class BackupModelTest {
         }
 
         private boolean call(DataDirs target, List<String> arguments) {
-            List<String> all = new ArrayList<>(arguments);
-            all.addAll(
-                    0,
-                    List.of(
-                            target.snapshots().getParent().toString(),
-                            target.logs().getParent().toString()));
             ByteArrayOutputStream err = new ByteArrayOutputStream();
-            int code = new BackupMain(
-                            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-                            new PrintStream(err, true, StandardCharsets.UTF_8),
-                            file -> true,
-                            changeTimes::get)
-                    .run(all.toArray(String[]::new));
+            BackupActions actions = new BackupActions(
+                    new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
+                    new PrintStream(err, true, StandardCharsets.UTF_8),
+                    file -> true,
+                    changeTimes::get);
+            boolean succeeded = Calls.run(
+                    actions,
+                    target,
+                    arguments.get(0),
+                    arguments.stream().skip(1).toArray());
             error = err.toString(StandardCharsets.UTF_8);
-            return code == 0;
+            return succeeded;
         }
 
         private long digestAt(long timeMs) {

@@ -8,6 +8,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
+import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.Run;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Backups of a history that goes on, and the way back; without a server. */
 class BackupTest {
@@ -552,17 +554,30 @@ class BackupTest {
             list b --full             | Unrecognized option: --full
             restore b --zxid          | Missing argument for option: zxid
             restore b --zxid 1 --time 2 | --zxid and --time exclude each other.
+            take b --keep -1          | --keep is '-1'; it must be a whole number.
+            restore b --conf other    | Unrecognized option: --conf
+            restore b -config other   | Unrecognized option: -config
             take b --keep all         | --keep is 'all'; it must be a whole number.
             """)
-    void aWrongCallIsExplained(String words, String problem) throws IOException {
-        Outcome outcome = call(target, "", (Object[]) words.split(" ", -1));
+    void aWrongCallIsExplained(String words, String problem) throws InterruptedException {
+        Run outcome = Run.ofScript("backup", Map.of(), (Object[]) words.split(" ", -1));
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err()).startsWith(problem + "\nusage: zkBackup.sh ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"-full -keep 2", "--fu --ke=2", "-f -k 2", "--keep 2 --full --keep 1 --full"})
+    void theSpellingsOfCommonsCliWork(String options) {
+        CommandLine.ParseResult parsed = PaddockMain.parser().parseArgs(("backup take b " + options).split(" ", -1));
+        BackupCall.Take take =
+                (BackupCall.Take) parsed.subcommand().subcommand().commandSpec().userObject();
+        assertThat(take.whole).isTrue();
+        assertThat(take.keep).isEqualTo(2);
+    }
+
     @Test
-    void helpExplainsTheOptions() {
-        Outcome help = call(target, "", "--help");
+    void helpExplainsTheOptions() throws InterruptedException {
+        Run help = Run.ofScript("backup", Map.of(), "--help");
         assertThat(help.exitCode()).isZero();
         assertThat(help.out()).startsWith("usage: zkBackup.sh ").contains("\n  --time ");
     }
@@ -578,16 +593,12 @@ class BackupTest {
     private Outcome call(BackupFolder.Locking locking, DataDirs server, String zxid, Object... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Stream<Object> first =
-                Stream.of(server.snapshots().getParent(), server.logs().getParent(), zxid);
-        int code = new BackupMain(
-                        new PrintStream(out, false, StandardCharsets.UTF_8),
-                        new PrintStream(err, false, StandardCharsets.UTF_8),
-                        locking,
-                        file -> snapshotsInPlaceMs)
-                .run(Stream.concat(first, Stream.of(words))
-                        .map(Object::toString)
-                        .toArray(String[]::new));
+        BackupActions actions = new BackupActions(
+                new PrintStream(out, false, StandardCharsets.UTF_8),
+                new PrintStream(err, false, StandardCharsets.UTF_8),
+                locking,
+                file -> snapshotsInPlaceMs);
+        int code = Calls.run(actions, server, zxid, words) ? 0 : 1;
         return new Outcome(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** What all subcommands share: help, usage errors and output. */
@@ -39,11 +40,36 @@ class PaddockMainTest {
         assertThat(help.exitCode()).isZero();
         assertThat(help.out()).contains("Usage: " + command);
         assertThat(help.out().lines()).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 100);
+        assertThat(Run.of((Object[]) command.replace("paddock", "help").split(" ")))
+                .isEqualTo(help);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "stopp",
+                "top",
+                "purg",
+                "ini",
+                "info",
+                "restor",
+                "drian",
+                "shedd",
+                "backup restor",
+                "member leav",
+                "init --fo",
+                "purge --keep"
+            })
+    void aTypoSuggestsNothingDestructive(String call) throws Exception {
+        assertThat(Run.of((Object[]) call.split(" ")).err())
+                .startsWith("Error: Unknown")
+                .doesNotContainPattern("mean (stop|purge|init|rest|recover|drain|shed|transfer|leave|--force|--keep)");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             statsu                                   | Unknown command statsu. Did you mean status?
+            help statsu                              | Unknown command statsu. Did you mean status?
             status --password=secret                 | Unknown option --password.
             status --password secret                 | Unknown option --password.
             status -s http://super:secret@127.0.0.1  | without credentials

@@ -210,7 +210,7 @@ class ArchitectureTest {
                 .resideInAPackage(SERVER + ".")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.(buffers.JvmMemory|storage.HeapBudget|admin.EnvironmentText|backup.BackupMain|toolkit.Console)")
+                        ".*\\.(buffers.JvmMemory|storage.HeapBudget|admin.EnvironmentText|backup.BackupActions|toolkit.Console)")
                 .should()
                 .callMethod(Runtime.class, "maxMemory")
                 .orShould()

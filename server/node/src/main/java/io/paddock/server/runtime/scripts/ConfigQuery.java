@@ -62,19 +62,19 @@ public final class ConfigQuery {
         ScriptValues.print("data_dir", dataDir);
         ScriptValues.print("data_log_dir", value(Keys.DATA_LOG_DIR));
         ScriptValues.print("pid_dir", pidDirectory());
-        ScriptValues.print("myid", myid);
         ScriptValues.print("member", isMember());
-        ScriptValues.print("sync_limit", value(Keys.SYNC_LIMIT));
-        ScriptValues.print("tick_time", value(Keys.TICK_TIME));
         ScriptValues.print("port", port);
         ScriptValues.print("address", address());
         ScriptValues.print("ssl", ssl);
-        ScriptValues.print("port_search", search);
     }
 
     /** Returns the plaintext client port, or else the TLS port, as written. Empty if there is neither. */
     public String port() {
         return port;
+    }
+
+    public String portSearch() {
+        return search.toString();
     }
 
     public String address() {

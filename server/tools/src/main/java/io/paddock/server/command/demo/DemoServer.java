@@ -1,34 +1,39 @@
 package io.paddock.server.command.demo;
 
-import io.paddock.client.FourLetterWord;
+import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
+import io.paddock.server.command.local.ScriptStatus;
+import io.paddock.server.command.local.ServerProcess;
 import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.doctor.installation.ServerJvm;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One of the three servers.
  *
  * @param home holds its configuration, its data and its log
- * @param script the path of {@code zkServer.sh}
  */
-record DemoServer(int id, Path home, Path script) {
+record DemoServer(int id, Path home) {
 
     static final List<Integer> IDS = List.of(1, 2, 3);
 
-    /**
-     * What {@code zkServer.sh status} has said.
-     *
-     * @param line the mode and what the server knows of the others, or why it is not serving
-     */
-    record Report(boolean isServing, String line) {}
+    private static final long POLL_MS = 20;
 
     /** Keeps a configuration that exists, which may have other ports. */
     void writeConfiguration(int firstPort) throws IOException {
@@ -38,7 +43,7 @@ record DemoServer(int id, Path home, Path script) {
         Path data = home.resolve("data");
         Files.createDirectories(home);
         PrivateFiles.createDirectories(data);
-        Files.writeString(data.resolve("myid"), id + "\n");
+        DurableFiles.replace(data.resolve("myid"), (id + "\n").getBytes(StandardCharsets.UTF_8));
         int port = firstPort + id - 1;
         StringBuilder text = new StringBuilder("tickTime=2000\ninitLimit=10\nsyncLimit=5\n")
                 .append("dataDir=" + TextFile.propertyValue(data.toString()) + "\n")
@@ -50,7 +55,7 @@ record DemoServer(int id, Path home, Path script) {
             text.append(
                     "server." + other + "=127.0.0.1:" + (base + 10) + ":" + (base + 20) + ";127.0.0.1:" + base + "\n");
         }
-        Files.writeString(config(), text);
+        DurableFiles.replace(config(), text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     String clientPort() {
@@ -62,62 +67,105 @@ record DemoServer(int id, Path home, Path script) {
         return setting(port).isEmpty() ? "-" : "http://127.0.0.1:" + setting(port) + path;
     }
 
-    /** Runs {@code start} or {@code stop}, which prints its result. Returns whether it has succeeded. */
-    boolean run(String action) throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                zkServer(action).redirectOutput(Redirect.INHERIT).redirectError(Redirect.DISCARD);
-        // A demonstration does not turn off the installation's built-in defaults.
-        builder.environment().put("PADDOCK_SKIP_CONFIG_RECORD", "true");
-        return builder.start().waitFor() == 0;
-    }
-
-    Report report() throws IOException, InterruptedException {
-        Process status = zkServer("status").redirectErrorStream(true).start();
-        String output = new String(status.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        status.waitFor();
-        String mode = "";
-        String reason = "";
-        StringBuilder others = new StringBuilder();
-        boolean hasAsked = false;
-        for (String line : output.lines().toList()) {
-            if (line.startsWith("Client port found")) {
-                hasAsked = true;
-            } else if (line.matches("(Epoch|Leading server|Behind|Quorum|Server [0-9]+):.*")) {
-                others.append(", ").append(line);
-            } else if (line.startsWith("Mode:")) {
-                mode = line;
-            } else if (line.startsWith("Error")) {
-                mode = line + reason;
-            } else if (hasAsked && reason.isEmpty()) { // The first line is the reason, and the others explain it.
-                reason = " " + line;
-            }
+    /** Prints the result as {@code zkServer.sh} does, and returns whether the server runs. */
+    boolean start(Terminal terminal) throws IOException, InterruptedException {
+        terminal.rawOut().print("Starting zookeeper ... ");
+        Optional<ProcessHandle> running = process().find();
+        if (running.isPresent()) {
+            terminal.rawOut()
+                    .println("already running as process " + running.get().pid() + ".");
+            return true;
         }
-        return new Report(mode.startsWith("Mode:"), mode + others);
+        Map<String, String> environment = terminal.environment();
+        Path log = home.resolve("zookeeper-" + environment.getOrDefault("USER", "") + "-server-"
+                + environment.getOrDefault("HOSTNAME", "") + ".out");
+        if (Files.exists(log)) {
+            Files.move(log, Path.of(log + ".1"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        PrivateFiles.createDirectories(process().pidFile().toAbsolutePath().getParent());
+        Path pidFile = Files.writeString(process().pidFile(), ""); // Start no server that could not be stopped.
+        Path report = Files.writeString(home.resolve("start.report"), "");
+        ProcessBuilder builder = new ProcessBuilder(command(environment, report));
+        ServerProcess.restoreEnvironment(builder.environment());
+        Process server =
+                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Files.writeString(pidFile, Long.toString(server.pid()));
+        long deadline = System.nanoTime()
+                + ServerProcess.waitLimit(environment.get("ZOO_START_WAIT")).toNanos();
+        while (Files.size(report) == 0 && server.isAlive() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL_MS);
+        }
+        Files.delete(report);
+        boolean started = server.isAlive();
+        terminal.rawOut().println(started ? "STARTED" : "FAILED TO START");
+        if (!started) {
+            Files.delete(pidFile);
+            terminal.note("The server exited with exit code " + server.exitValue() + ". Its output is in " + log);
+        }
+        return started;
     }
 
-    /** Is faster than {@link #report}, because it starts no process. */
+    private List<String> command(Map<String, String> environment, Path report) {
+        List<String> command = new ArrayList<>();
+        // The server must outlive the terminal. Java cannot detach a process by itself.
+        Stream.of("/usr/bin/setsid", "/usr/bin/nohup")
+                .filter(tool -> Files.isExecutable(Path.of(tool)))
+                .limit(1)
+                .forEach(command::add);
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> flag.matches("(--enable-native-access|-XX:SharedArchiveFile|-Xlog:cds).*"))
+                .forEach(command::add);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(List.of("-Dzookeeper.log.dir=" + home, "-Dpaddock.start.report=" + report));
+        if (!environment.getOrDefault("ZOO_LOG_FORMAT", "").isEmpty()) {
+            command.add("-Dpaddock.log.format=" + environment.get("ZOO_LOG_FORMAT"));
+        }
+        if (Files.exists(home.resolve("logback.xml"))) {
+            command.add("-Dlogback.configurationFile=" + home.resolve("logback.xml"));
+        }
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.keySet().removeIf(name -> name.endsWith("_OPTIONS")); // The JVM reads these itself.
+        command.addAll(ServerJvm.flagsOf(home, variables));
+        command.addAll(List.of("org.apache.zookeeper.server.quorum.QuorumPeerMain", "" + config()));
+        return command;
+    }
+
+    boolean stop(Terminal terminal) throws InterruptedException {
+        terminal.rawOut().print("Stopping zookeeper ... ");
+        try {
+            Duration limit = ServerProcess.waitLimit(terminal.environment().get("ZOO_STOP_WAIT"));
+            terminal.rawOut().println(process().stop(limit, note -> {}));
+            return true;
+        } catch (IOException e) {
+            terminal.rawOut().println("FAILED");
+            terminal.note(e.getMessage());
+            return false;
+        }
+    }
+
+    ScriptStatus status() throws IOException {
+        return ScriptStatus.ask(LocalConfig.read(config()).values());
+    }
+
     boolean isServing() {
         try {
-            return FourLetterWord.ask("127.0.0.1", Integer.parseInt(clientPort()), "srvr")
-                    .contains("\nMode: ");
-        } catch (IOException | IllegalArgumentException e) {
+            return status().server().isServing();
+        } catch (IOException e) {
             return false;
         }
     }
 
     boolean hasProcess() {
         try {
-            String pid = Files.readString(Path.of(setting(Keys.DATA_DIR), "zookeeper_server.pid"));
-            return ProcessHandle.of(Long.parseLong(pid.strip())).isPresent();
-        } catch (IOException | IllegalArgumentException e) {
+            return process().find().isPresent();
+        } catch (IOException e) {
             return false;
         }
     }
 
-    private ProcessBuilder zkServer(String action) {
-        ProcessBuilder builder = new ProcessBuilder(script.toString(), "--config", home.toString(), action);
-        builder.environment().put("ZOO_LOG_DIR", home.toString());
-        return builder;
+    private ServerProcess process() throws IOException {
+        return ServerProcess.of(LocalConfig.read(config()), Map.of());
     }
 
     /** Returns an empty string if the key or the file is missing. */

@@ -1,2 +1,2 @@
-/** {@code paddock demo} and {@code zkEnsemble.sh}: three servers on one machine, each started and stopped by {@code zkServer.sh}. One thread. */
+/** {@code paddock demo} and {@code zkEnsemble.sh}: three servers on one machine, each in a process of its own. One thread. */
 package io.paddock.server.command.demo;

@@ -3,11 +3,11 @@ package io.paddock.server.command.member;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.client.FourLetterWord;
 import io.paddock.client.cli.ensemble.MemberSteps;
+import io.paddock.server.command.local.ServerProcess;
 import io.paddock.server.command.servers.LocalConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -77,8 +77,7 @@ record LocalServer(Path bin, Path config, Path defaultData, boolean hadProcess) 
     /** An interrupt does not end the wait: a rollback needs the PID file that a start writes. */
     private static int await(Map<String, String> variables, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        // The server's environment need not hold passwords.
-        builder.environment().keySet().removeAll(List.of("ZOO_AUTH", "PADDOCK_SERVER_FLAGS"));
+        ServerProcess.restoreEnvironment(builder.environment());
         builder.environment().putAll(variables);
         return builder.start().onExit().join().exitValue();
     }

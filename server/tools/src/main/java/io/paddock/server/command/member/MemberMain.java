@@ -1,6 +1,7 @@
 package io.paddock.server.command.member;
 
 import io.paddock.client.ClientException;
+import io.paddock.server.command.local.ServerProcess;
 import io.paddock.server.command.servers.AdminClient;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.FourLetterMain;
@@ -51,12 +52,16 @@ public final class MemberMain {
     private MemberMain() {}
 
     /** Takes the fields of {@link LocalServer}, and then the user's arguments. */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         LocalServer server = new LocalServer(
                 Path.of(arguments[0]),
                 Path.of(arguments[1]),
                 Path.of(arguments[2]),
-                Boolean.parseBoolean(arguments[3]));
+                ServerProcess.of(
+                                LocalConfig.read(Files.isReadable(Path.of(arguments[1])) ? arguments[1] : ""),
+                                System.getenv())
+                        .find()
+                        .isPresent());
         String command = arguments.length > 4 ? arguments[4] : "";
         List<String> rest = List.of(arguments).subList(Math.min(5, arguments.length), arguments.length);
         MembershipChange change = new MembershipChange(server);

@@ -17,9 +17,6 @@ public final class ScriptCommands {
     private static final String ID = "--id NUMBER: The server's ID; default: the one in myid, or the next free one.";
     private static final String HOST = "--host NAME: The name or address that the other servers connect to.";
     private static final String PORTS = "--ports PORTS: The quorum and election port; default: 2888:3888.";
-    private static final String FOLDER = "DIR: The directory of the backups.";
-    private static final String ZXID = "--zxid ZXID: The state after this transaction; default: the newest state.";
-    private static final String TIME = "--time TIME: The state at 2026-12-21T14:30:00 (local), or with Z (UTC).";
     private static final String SNAPSHOT = "FILE: A snapshot.";
 
     private ScriptCommands() {}
@@ -30,42 +27,10 @@ public final class ScriptCommands {
                 command("stop", "Stop the server"),
                 command("restart", "Stop and start the server"),
                 command("run", "Run the server in the foreground"),
-                command(
-                        "init",
-                        "Create empty data directories",
-                        "--myid NUMBER: The server's ID in its ensemble, from 1 to 255.",
-                        "--force: Delete the existing data.",
-                        "--configfile FILE: Another file than zoo.cfg."),
                 shell(),
-                command(
-                        "doctor",
-                        "Check a running ensemble, or a server's files",
-                        "[FILE]: A zoo.cfg or its directory, to check the files before a migration.",
-                        SERVER,
-                        TLS,
-                        USER,
-                        AUTH,
-                        "--skip-znodes: Do not scan the znodes of a running ensemble.",
-                        "--source-env: Run java.env and zookeeper-env.sh instead of only reading them.",
-                        JSON),
                 member(),
-                backup(),
-                command(
-                        "purge",
-                        "Delete old snapshots and transaction logs",
-                        "-n COUNT: Keep this many valid snapshots, at least 3, and their logs.",
-                        "--keep-one: Keep only the newest valid snapshot and its logs; for a full disk.",
-                        JSON),
                 log(),
-                snapshot(),
-                command(
-                        "demo",
-                        "Run three servers on this machine",
-                        "ACTION: start, status or stop, after the options.",
-                        "[SERVER]: 1, 2 or 3; default: all.",
-                        "--directory DIR: Where the files are; default: ./paddock-ensemble.",
-                        "--port PORT: The first client port; default: 2181.",
-                        "--table: Print the status as a table, also into a pipe."));
+                snapshot());
     }
 
     private static CommandSpec shell() {
@@ -106,41 +71,6 @@ public final class ScriptCommands {
                         USER,
                         AUTH),
                 command("leave", "Remove this server from its ensemble, and stop it", TLS, USER, AUTH));
-    }
-
-    private static CommandSpec backup() {
-        return group(
-                "backup",
-                "Take, list, verify, restore or export backups",
-                command(
-                        "take",
-                        "Back up this server; later calls copy only the new transactions",
-                        FOLDER,
-                        "--full: Start a new backup from the latest snapshot.",
-                        "--keep COUNT: Delete all but this many of the newest backups.",
-                        "--rate MB: Limit the MB per second; default: 32, and 0 for no limit.",
-                        TLS,
-                        JSON),
-                command("list", "Show the zxids and times that each backup can restore", FOLDER, JSON),
-                command("verify", "Check the checksums, and load each backup", FOLDER, JSON),
-                command(
-                        "restore",
-                        "Replace the data of this server, which must be stopped",
-                        FOLDER,
-                        ZXID,
-                        TIME,
-                        "--epoch N: The new epoch, if the servers would otherwise get different ones.",
-                        "--foreign: Restore even if the backup belongs to another database.",
-                        JSON),
-                command(
-                        "export",
-                        "Write a subtree to a file, for the shell's import command",
-                        FOLDER,
-                        "PATH: The top of the subtree.",
-                        "FILE: The new file.",
-                        ZXID,
-                        TIME,
-                        JSON));
     }
 
     private static CommandSpec log() {
@@ -217,6 +147,6 @@ public final class ScriptCommands {
 
     /** The completion offers file names for a path. */
     private static Class<?> typeOf(String label) {
-        return label.equals("FILE") || label.equals("DIR") ? Path.class : String.class;
+        return label.equals("FILE") ? Path.class : String.class;
     }
 }

@@ -21,7 +21,11 @@ public record LocalConfig(Path file, ConfigQuery values) {
 
     /** Reads the file that {@code bin/paddock} has chosen. */
     public static LocalConfig read(Terminal terminal) throws IOException {
-        String file = terminal.environment().getOrDefault("PADDOCK_CONFIG", "");
+        return read(terminal.environment().getOrDefault("PADDOCK_CONFIG", ""));
+    }
+
+    /** An empty name stands for the built-in defaults. */
+    public static LocalConfig read(String file) throws IOException {
         return file.isEmpty()
                 ? new LocalConfig(null, new ConfigQuery("clientPort=" + ConnectString.DEFAULT_PORT))
                 : read(Path.of(file));

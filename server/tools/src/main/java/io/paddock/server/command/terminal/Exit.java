@@ -9,7 +9,10 @@ public enum Exit {
     /** The result shows a problem, or is incomplete. */
     WARNING(3),
     /** The result shows an outage or corruption. */
-    CRITICAL(4);
+    CRITICAL(4),
+    DOCTOR_WARNINGS(1),
+    /** The doctor has found a blocker, or has no result. */
+    DOCTOR_BLOCKERS(2);
 
     private final int code;
 

@@ -19,7 +19,7 @@ import java.util.Map;
 /**
  * The streams and the environment of a subcommand. Used by one thread.
  *
- * <p>Paths, data, identities and servers' responses may hold characters that a terminal takes as commands. So every method escapes its text,
+ * <p>Paths, data, identities and servers' responses may hold characters that a terminal takes as commands. So every method that prints escapes its text,
  * including line ends, and a subcommand cannot forget to.
  */
 public final class Terminal {
@@ -34,6 +34,7 @@ public final class Terminal {
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
     private final OutputStream out;
+    private final PrintStream rawOut;
     private final PrintStream err;
     private final Map<String, String> environment;
     private final Charset charset;
@@ -50,6 +51,7 @@ public final class Terminal {
     private Terminal(
             OutputStream out, OutputStream err, Map<String, String> environment, Charset charset, String terminals) {
         this.out = new BufferedOutputStream(out, 1 << 16);
+        this.rawOut = new PrintStream(out, true, charset);
         this.err = new PrintStream(err, true, charset);
         this.environment = environment;
         this.charset = charset;
@@ -70,6 +72,15 @@ public final class Terminal {
 
     public Map<String, String> environment() {
         return environment;
+    }
+
+    /** For the output of the scripts, which has tabs and several lines. It escapes nothing, and a closed pipe does not end the command. */
+    public PrintStream rawOut() {
+        return rawOut;
+    }
+
+    public PrintStream rawErr() {
+        return err;
     }
 
     /** Whether standard output is a terminal. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Outcome;
+import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,9 @@ class CloneBuildTest {
         Path home = paddock.home();
         Files.move(home.resolve("lib"), home.resolve("built"));
         Files.createFile(home.resolve("pom.xml"));
+        Files.copy(
+                Installation.repository().resolve(".mvn/first-build.sh"),
+                Files.createDirectory(home.resolve(".mvn")).resolve("first-build.sh"));
     }
 
     @AfterEach

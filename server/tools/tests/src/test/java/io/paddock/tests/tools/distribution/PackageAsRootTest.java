@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
+import io.paddock.testsupport.Installation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,10 @@ class PackageAsRootTest extends WithOneServer {
     @BeforeEach
     void layOutThePackage() throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        Files.copy(
+                Installation.repository().resolve("server/src/deb/zkRoot.sh"),
+                paddock.script("zkRoot.sh"),
+                StandardCopyOption.REPLACE_EXISTING);
         assertThat(shell("""
                 sed -i "s|= /usr/share/paddock|= '$0'|; s|id -G paddock|id -G nobody|; s|id -u paddock|id -u nobody|" "$0"/bin/*
                 rm -rf "$0/logs"
@@ -61,6 +68,10 @@ class PackageAsRootTest extends WithOneServer {
                 "ln -s ../lib one/data; zkServer-initialize.sh --config one",
                 "ln -s ../lib one/data; zkBackup.sh --config one restore backup",
                 "ln -s ../lib one/data; zkMember.sh --config one leave",
+                "zkEnsemble.sh status --directory=lib/demo",
+                "mkdir -p demo; cp -a etc demo/server2; zkEnsemble.sh --directory demo status",
+                "paddock --config one init --configfile=etc/zoo.cfg",
+                "ZOOCFG=etc/zoo.cfg zkCleanup.sh --config one -n 3",
                 "paddock demo --directory lib/demo status"
             })
     void rootIsRefused(String command) throws IOException {
@@ -89,7 +100,7 @@ class PackageAsRootTest extends WithOneServer {
                 "touch etc/options; echo JVMFLAGS=@etc/options >one/java.env; zkDoctor.sh one",
                 "echo JVMFLAGS=-Xbootclasspath/a:etc/a.jar >one/java.env; zkDoctor.sh one",
                 // An installation from the archive.
-                "sed -i 's/^if is_package_root/if false/' \"$0/bin/zkEnv.sh\"; zkDoctor.sh etc"
+                "sed -i 's/^is_package_root() {/& false \\&\\&/' \"$0/bin/zkEnv.sh\"; zkDoctor.sh etc"
             })
     void theDoctorSkipsAJvmThatAnotherUserControls(String command) throws IOException {
         assertThat(shell(command + " --json").out())

@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.paddock.server.doctor.DoctorMain;
+import io.paddock.server.command.PaddockMain;
+import io.paddock.server.command.terminal.Terminal;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -36,9 +37,13 @@ record Diagnosis(int exitCode, String output) {
 
     static Diagnosis of(Map<String, String> environment, Object... arguments) throws InterruptedException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        int code =
-                DoctorMain.run(Stream.of(arguments).map(String::valueOf).toArray(String[]::new), environment, out, out);
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put("PADDOCK_ALIAS", "zkDoctor.sh");
+        int code = PaddockMain.run(
+                new Terminal(bytes, bytes, variables),
+                Stream.concat(Stream.of("doctor"), Stream.of(arguments))
+                        .map(String::valueOf)
+                        .toArray(String[]::new));
         return new Diagnosis(code, bytes.toString(StandardCharsets.UTF_8));
     }
 

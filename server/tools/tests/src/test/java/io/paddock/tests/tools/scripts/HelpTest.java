@@ -36,6 +36,18 @@ class HelpTest extends WithOneServer {
     private static final String UNRECOGNIZED = "Unrecognized option";
     private static final String OPTION = "(?<![\\w-])(--?[a-z?][a-z-]*)";
 
+    private static final Map<String, String> ALIASES = Map.of(
+            "init",
+            "zkServer-initialize.sh",
+            "purge",
+            "zkCleanup.sh",
+            "demo",
+            "zkEnsemble.sh",
+            "backup",
+            "zkBackup.sh",
+            "doctor",
+            "zkDoctor.sh");
+
     /** A help text need not mention itself. */
     private static final Set<String> HELP_NAMES = Set.of("h", "help", "?");
 
@@ -56,21 +68,6 @@ class HelpTest extends WithOneServer {
         return Stream.of(
                 new Tool("zkServer.sh", "Usage:", List.of("OPTION VALUE version"), List.of(ENV)),
                 new Tool(
-                        "zkServer-initialize.sh",
-                        "Unknown option",
-                        List.of("OPTION VALUE --help", "OPTION --help"),
-                        List.of(ENV)),
-                new Tool(
-                        "zkEnsemble.sh",
-                        "Usage:",
-                        List.of("OPTION VALUE status", "OPTION status"),
-                        List.of(SERVER + "command/demo/DemoMain.java")),
-                new Tool(
-                        "zkCleanup.sh",
-                        "PurgeTxnLog dataLogDir",
-                        List.of("OPTION VALUE -n 3", "OPTION -n 3", "OPTION VALUE", "OPTION"),
-                        List.of(ENV, "server/node/src/main/java/io/paddock/server/runtime/PurgeMain.java")),
-                new Tool(
                         "zkCli.sh",
                         "is unknown",
                         List.of("--help OPTION VALUE"),
@@ -80,19 +77,6 @@ class HelpTest extends WithOneServer {
                         "unexpected argument \"-|\\AUsage",
                         List.of("join OPTION VALUE too many", "drain OPTION VALUE too many"),
                         List.of(ENV, CLI + "ensemble/JoinArguments.java", SERVER + "command/member/MemberMain.java")),
-                new Tool(
-                        "zkBackup.sh",
-                        UNRECOGNIZED + "|no command",
-                        List.of(
-                                "restore OPTION VALUE too many",
-                                "take OPTION VALUE too many",
-                                "list OPTION VALUE too many"),
-                        List.of(ENV, SERVER + "backup/BackupCall.java", SERVER + "backup/BackupMain.java")),
-                new Tool(
-                        "zkDoctor.sh",
-                        UNRECOGNIZED,
-                        List.of("--help OPTION VALUE"),
-                        List.of(SERVER + "doctor/DoctorMain.java")),
                 new Tool(
                         "zkTxnLogToolkit.sh",
                         UNRECOGNIZED,
@@ -121,7 +105,9 @@ class HelpTest extends WithOneServer {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(Stream.concat(
                                     tools().map(Tool::script),
-                                    Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh", "zkRoot.sh"))
+                                    Stream.concat(
+                                            ALIASES.values().stream(),
+                                            Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh")))
                             .toList());
         }
     }
@@ -155,21 +141,41 @@ class HelpTest extends WithOneServer {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             zkServer.sh   ; \\{(.*)}             ; bin/zkServer.sh   ; (?m)^  (start [a-z |-]+)\\)
-            zkEnsemble.sh ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/command/demo/DemoMain.java ; case ("[a-z]+") ->
+            zkEnsemble.sh ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/command/demo/DemoCommand.java ; case ("[a-z]+") ->
             zkMember.sh   ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/command/member/MemberMain.java ; case ("[a-z][a-z", ]+) ->
-            zkBackup.sh   ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/backup/BackupCall.java ; enum Command \\{([^}]+)}
             """)
     void theHelpListsExactlyTheCommandsOfTheParser(String script, String inHelp, String parser, String inParser)
             throws IOException {
         assertThat(words(find(inHelp, help(script)))).isNotEmpty().isEqualTo(words(find(inParser, source(parser))));
     }
 
+    static Set<String> aliases() {
+        return ALIASES.keySet();
+    }
+
+    @ParameterizedTest
+    @MethodSource("aliases")
+    void theHelpOfAnAliasListsTheOptionsAndCommandsOfItsSubcommand(String command) throws IOException {
+        CommandLine parent = PaddockMain.parser().getSubcommands().get(command);
+        Set<String> accepted = Stream.concat(Stream.of(parent), parent.getSubcommands().values().stream())
+                .flatMap(each -> each.getCommandSpec().options().stream())
+                .flatMap(option -> Stream.of(option.names()))
+                .map(HelpTest::name)
+                .collect(Collectors.toSet());
+        String help = help(ALIASES.get(command));
+        List<String> listed = find(OPTION, help).stream().map(HelpTest::name).toList();
+        assertThat(accepted).containsAll(listed);
+        accepted.removeAll(List.of("h", "help", "config", "s", "server", "client-configuration", "user", "auth-file"));
+        assertThat(listed).containsAll(accepted);
+        if (!parent.getSubcommands().isEmpty()) {
+            assertThat(find("(?m)^  ([a-z]+)\\s\\s", help))
+                    .hasSameElementsAs(parent.getSubcommands().keySet());
+        }
+    }
+
     /** {@code paddock} declares the options of these scripts for its own help and for the completion. */
     @ParameterizedTest
-    @CsvSource({
-        "init, zkServer-initialize.sh", "purge, zkCleanup.sh", "demo, zkEnsemble.sh", "backup, zkBackup.sh",
-        "member, zkMember.sh", "doctor, zkDoctor.sh", "shell, zkCli.sh", "log, zkTxnLogToolkit.sh"
-    })
+    @CsvSource({"member, zkMember.sh", "shell, zkCli.sh", "log, zkTxnLogToolkit.sh"})
     void paddockOffersOnlyOptionsThatItsScriptHas(String command, String script) throws IOException {
         CommandLine parent = PaddockMain.parser().getSubcommands().get(command);
         Set<String> offered = Stream.concat(Stream.of(parent), parent.getSubcommands().values().stream())

@@ -66,7 +66,7 @@ class OwnScriptsTest extends WithOneServer {
     void aValueStaysText(String value) throws IOException {
         Files.writeString(
                 server.file(), "dataDir=" + value.replace("\\", "\\\\").replace("\n", "\\n") + "\n");
-        Outcome own = own(Map.of(), ". \"$ZOOBINDIR/zkEnv.sh\"; find_data; printf %s \"$data_dir\"");
+        Outcome own = own(Map.of(), ". \"$ZOOBINDIR/zkEnv.sh\"; read_config \"$ZOOCFG\"; printf %s \"$cfg_data_dir\"");
         assertThat(own).isEqualTo(new Outcome(0, value, ""));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which program {@code bin/paddock} runs, and with which arguments. The programs only print their calls. */
 class PaddockScriptTest {
@@ -39,23 +41,23 @@ class PaddockScriptTest {
             stop --user super                       | PaddockMain stop --user wrong
             stop now                                | PaddockMain stop now
             init --force --help                     | PaddockMain init --force --help
-            purge -n 3                              | zkCleanup.sh -n 3
-            backup take d --keep 2                  | zkBackup.sh take d --keep 2
+            purge -n 3                              | PaddockMain purge -n 3
+            backup take d --keep 2                  | PaddockMain backup take d --keep 2
             log --chop --zxid 0x5 f                 | zkTxnLogToolkit.sh --chop --zxid 0x5 f
             snapshot dump --json f                  | zkSnapShotToolkit.sh -json f
             snapshot dump f --json                  | zkSnapShotToolkit.sh -json f
-            backup take d --client-configuration p  | zkBackup.sh take d
+            backup take d --client-configuration p  | PaddockMain backup take d --client-configuration p
             backup take d --auth-file p             | PaddockMain backup take d --auth-file p
             stop --server=                          | 'PaddockMain stop --server '
             member leave --server=                  | 'PaddockMain member leave --server '
-            doctor --config env conf                | zkDoctor.sh --config env conf
+            doctor --config env conf                | PaddockMain doctor conf --config env
             snapshot summary f / 1                  | zkSnapshotRecursiveSummaryToolkit.sh f / 1
             snapshot compare --left a               | zkSnapshotComparer.sh --left a
-            demo --port 1 start                     | zkEnsemble.sh --port 1 start
-            member join -s a:1 --id 2               | zkMember.sh join --id 2 a:1
+            demo --port 1 start                     | PaddockMain demo --port 1 start
+            member join -s a:1 --id 2               | join --id 2 a:1
             member leave -s a:1                     | PaddockMain member leave -s a:1
-            doctor --json --server=a:1              | zkDoctor.sh -server a:1 --json
-            doctor conf                             | zkDoctor.sh conf
+            doctor --json --server=a:1              | PaddockMain doctor --json --server a:1
+            doctor conf                             | PaddockMain doctor conf
             shell --log f -s a:1 create -s /a --help| zkCli.sh -server a:1 --log f create -s /a --help
             status --user super:secret              | PaddockMain status --user wrong
             inspect -- --config                     | PaddockMain inspect -- --config
@@ -70,10 +72,56 @@ class PaddockScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "drain, -Xss2m @more -javaagent:a.jar=7000 -Dcom.sun.management.jmxremote.port=1 -Da=b",
-        "join, -Xss2m @more -Da=b"
-    })
+    @ValueSource(
+            strings = {
+                "zkCli.sh",
+                "zkServer.sh version",
+                "zkTxnLogToolkit.sh",
+                "zkBackup.sh take",
+                "zkCleanup.sh",
+                "zkMember.sh drain",
+                "zkDoctor.sh a:1",
+                "zkEnsemble.sh",
+                "paddock status"
+            })
+    void noToolInheritsTheJmxPortOfTheServer(String call) throws IOException {
+        String flags = "-Dcom.sun.management.jmxremote.port=7199 -javaagent:/opt/jmx_exporter.jar=7199:a.yml -Da=b";
+        String quoted =
+                "'-Dcom.sun.management.config.file=a 7199' -Dcom.sun.management.jmxremote.port=\"7199\" -Dc='d  e'";
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                echoingJava(),
+                "JVMFLAGS",
+                flags,
+                "CLIENT_JVMFLAGS",
+                flags,
+                "JAVA_TOOL_OPTIONS",
+                flags,
+                "JDK_JAVA_OPTIONS",
+                quoted,
+                "_JAVA_OPTIONS",
+                flags);
+        String[] words = call.split(" ", -1);
+        Outcome outcome =
+                paddock.run(environment, paddock.script(words[0]), Arrays.copyOfRange(words, 1, words.length));
+        assertThat(outcome.out() + outcome.err()).contains(" -cp ").doesNotContain("management", "javaagent", "7199'");
+        if (call.equals("zkCli.sh")) {
+            assertThat(outcome.out() + outcome.err()).contains(" -Da=b ", " -Dc='d  e'");
+        }
+    }
+
+    @Test
+    void theShellMayHaveAJmxPortOfItsOwn() throws IOException {
+        String flag = "-Dcom.sun.management.jmxremote.port=719";
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", echoingJava(), "JVMFLAGS", flag + "9", "CLIENT_JVMFLAGS", flag);
+        assertThat(paddock.run(environment, paddock.script("zkCli.sh")).out())
+                .contains(flag)
+                .doesNotContain(flag + "9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drain, -Xss2m @more -Da=b", "join, -Xss2m @more -Da=b"})
     void zkMemberTakesJvmFlagsExceptThoseThatWouldBlockItsServer(String command, String expected) throws IOException {
         String flags = "-Xss2m @more -javaagent:a.jar=7000 -Dcom.sun.management.jmxremote.port=1 -Da=b";
         Outcome outcome = paddock.run(
@@ -90,7 +138,8 @@ class PaddockScriptTest {
     /** Returns the home of a Java that prints its arguments. */
     private String echoingJava() throws IOException {
         Path java = Files.createDirectories(folder.resolve("java/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+        Files.writeString(
+                java, "#!/bin/sh\necho \"$@\"\necho \"$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS\" >&2\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         return folder.resolve("java").toString();
     }

@@ -28,7 +28,7 @@ class ZkBackupScriptTest extends WithOneServer {
         String before;
         try (Client client = client()) {
             client.blocking().create(NewNode.persistent("/app").data("one"));
-            assertThat(backup("take", backups).out()).startsWith("Began ");
+            assertThat(script("take", backups).out()).startsWith("Began ");
             client.blocking().create(NewNode.persistent("/app/node").data("two"));
             assertThat(backup("take", backups).out())
                     .startsWith("Went on with ")
@@ -56,7 +56,7 @@ class ZkBackupScriptTest extends WithOneServer {
             assertThat(client.blocking().getData("/copy/node").text()).isEqualTo("two");
         }
 
-        Outcome refused = backup("restore", backups, "--zxid", before);
+        Outcome refused = script("restore", backups, "--zxid", before);
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err()).contains("is in use by another server (process " + server.pid() + ")");
         paddock.zkServer("stop", server.file().toString());
@@ -116,7 +116,12 @@ class ZkBackupScriptTest extends WithOneServer {
         return Client.open("127.0.0.1:" + server.port());
     }
 
-    private Outcome backup(Object... words) throws IOException {
+    private Outcome backup(Object... words) {
+        return InProcess.run(
+                "backup", server.file(), Stream.of(words).map(Object::toString).toArray(String[]::new));
+    }
+
+    private Outcome script(Object... words) throws IOException {
         Stream<String> config = Stream.of("--config", server.file().getParent().toString());
         return paddock.run(
                 Map.of(),

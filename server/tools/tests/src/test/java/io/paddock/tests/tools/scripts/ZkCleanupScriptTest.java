@@ -91,7 +91,7 @@ class ZkCleanupScriptTest {
         Path theirLogs = copy(logs, theirs.resolve("txns/version-2"));
         Outcome apache = purgeWithApache(theirLogs.getParent(), theirSnapshots.getParent(), "-n", "3");
 
-        Outcome ours = cleanup("-n", "3");
+        Outcome ours = script("-n", "3");
         assertThat(ours.exitCode()).isZero();
         assertThat(ours.err()).isEmpty();
         assertThat(names(snapshots)).isEqualTo(names(theirSnapshots)).contains("snapshot.30", "snapshot.50");
@@ -108,7 +108,7 @@ class ZkCleanupScriptTest {
     @Test
     void jsonIsAloneOnStandardOutput() throws IOException {
         fillDirectories();
-        Outcome purge = cleanup("-n", "3", "--json");
+        Outcome purge = script("-n", "3", "--json");
         assertThat(purge.out())
                 .hasLineCount(1)
                 .startsWith("{\"freed_bytes\":" + 2 * Files.size(wholeSnapshot) + ",\"removed\":[")
@@ -196,7 +196,11 @@ class ZkCleanupScriptTest {
         assertThat(ours.out()).startsWith("Usage:\nPurgeTxnLog dataLogDir [snapDir] -n count\n\tdataLogDir -- ");
     }
 
-    private Outcome cleanup(String... arguments) throws IOException {
+    private Outcome cleanup(String... arguments) {
+        return InProcess.run("purge", server.file(), arguments);
+    }
+
+    private Outcome script(String... arguments) throws IOException {
         Stream<String> config = Stream.of("--config", server.file().getParent().toString());
         return paddock.run(
                 Map.of(),

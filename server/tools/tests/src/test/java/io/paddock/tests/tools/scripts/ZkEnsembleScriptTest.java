@@ -10,10 +10,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,7 @@ class ZkEnsembleScriptTest {
 
     @Test
     void threeServersStartTellWhoLeadsGoOnWithoutOneAndStop() throws Exception {
+        Files.delete(paddock.script("zkServer.sh")); // Java starts and stops the servers.
         String port = Integer.toString(freeRange());
         Outcome alone = ensemble("--port", port, "start", "1");
         assertThat(alone.exitCode()).isZero();
@@ -61,7 +64,7 @@ class ZkEnsembleScriptTest {
                 .contains("already running")
                 .doesNotContain("A quorum needs")
                 .doesNotContain("Not serving yet");
-        assertThat(ensemble("status").exitCode()).isZero(); // Its start has waited for that.
+        assertThat(inProcess("status").exitCode()).isZero(); // Its start has waited for that.
         eventually(
                 LIMIT,
                 () -> assertThat(modes())
@@ -74,13 +77,13 @@ class ZkEnsembleScriptTest {
                         .contains("Quorum: 3 of 3 voters in sync", ": following server, 0 transactions behind")
                         .contains("Mode: follower, Epoch: 1, Leading server: ", ", Behind: 0 transactions\n"));
 
-        assertThat(ensemble("status").exitCode()).isZero();
+        assertThat(inProcess("status").exitCode()).isZero();
         assertThat(ensemble("stop", "2").out()).isEqualTo("Server 2: Stopping zookeeper ... STOPPED\n");
         eventually(
                 LIMIT,
                 () -> assertThat(modes()).containsOnlyOnce("Mode: leader").containsOnlyOnce("Mode: follower"));
 
-        Outcome withoutOne = ensemble("status");
+        Outcome withoutOne = inProcess("status");
         assertThat(withoutOne.exitCode()).isEqualTo(1);
         assertThat(withoutOne.out())
                 .containsPattern(
@@ -97,17 +100,17 @@ class ZkEnsembleScriptTest {
         assertThat(all.err()).contains(first[4], first[5]);
         assertThat(download(first[4])).contains("<html");
         assertThat(download(first[5])).contains("znode_count");
-        assertThat(ensemble("status", "1", "3").exitCode()).isZero();
+        assertThat(inProcess("status", "1", "3").exitCode()).isZero();
 
         assertThat(ensemble("stop").exitCode()).isZero();
-        assertThat(ensemble("status").exitCode()).isEqualTo(1);
+        assertThat(inProcess("status").exitCode()).isEqualTo(1);
         assertThat(modes()).doesNotContain("Mode:");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "begin", "--port x start", "start 4"})
     void whatItDoesNotKnowIsRefusedWithASentence(String arguments) throws IOException {
-        Outcome outcome = ensemble(arguments.split(" "));
+        Outcome outcome = inProcess(arguments.split(" "));
         assertThat(outcome.exitCode()).isPositive();
         assertThat(outcome.err()).containsPattern("Usage|Error: ");
     }
@@ -119,7 +122,16 @@ class ZkEnsembleScriptTest {
     }
 
     private String modes() throws IOException {
-        return ensemble("status").out();
+        return inProcess("status").out();
+    }
+
+    private Outcome inProcess(String... arguments) {
+        Stream<String> directory = Stream.of(
+                "--directory", paddock.base().resolve("paddock-ensemble").toString());
+        return InProcess.run(
+                "demo",
+                Path.of(""),
+                Stream.concat(directory, Stream.of(arguments)).toArray(String[]::new));
     }
 
     private Outcome ensemble(String... arguments) throws IOException {

@@ -46,7 +46,7 @@ class ZkServerInitializeScriptTest {
 
     @Test
     void aServerStartsFromThem() throws IOException {
-        assertThat(initialize("--configfile", server.file().toString()))
+        assertThat(script("--configfile", server.file().toString()))
                 .isEqualTo(new Outcome(
                         0,
                         "No myid provided, be sure to specify it in " + server.data()
@@ -141,7 +141,7 @@ class ZkServerInitializeScriptTest {
         Files.writeString(server.file(), "clientPort=1\n");
         assertThat(initialize("--configfile=" + server.file()))
                 .isEqualTo(new Outcome(1, "Unable to determine dataDir from " + server.file() + "\n", ""));
-        Outcome unknown = initialize("--what");
+        Outcome unknown = script("--what");
         assertThat(unknown.exitCode()).isEqualTo(1);
         assertThat(unknown.out())
                 .startsWith("Unknown option: --what\nusage: " + paddock.script("zkServer-initialize.sh")
@@ -153,7 +153,11 @@ class ZkServerInitializeScriptTest {
                 .contains("     --configfile=/etc/zk/zoo.cfg                          ZooKeeper config file");
     }
 
-    private Outcome initialize(String... arguments) throws IOException {
+    private Outcome initialize(String... arguments) {
+        return InProcess.run("init", server.file(), arguments);
+    }
+
+    private Outcome script(String... arguments) throws IOException {
         return paddock.run(Map.of(), paddock.script("zkServer-initialize.sh"), arguments);
     }
 }

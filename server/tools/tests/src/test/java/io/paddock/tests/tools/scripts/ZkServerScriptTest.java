@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -124,6 +125,24 @@ class ZkServerScriptTest extends WithOneServer {
                         0,
                         "Stopping zookeeper ... no zookeeper to stop (could not find file " + server.pidFile() + ")\n",
                         server.preamble()));
+    }
+
+    @Test
+    void aStopFailsWhileTheServerRuns() throws IOException {
+        String config = server.file().toString();
+        paddock.zkServer("start", config);
+        // Not even root can read a link to itself.
+        Path unreadable = Files.createSymbolicLink(paddock.base().resolve("loop"), Path.of("loop"));
+        Path missing = paddock.base().resolve("missing");
+        for (Path pidFile : List.of(unreadable, missing)) {
+            Outcome stop = paddock.zkServer(Map.of("ZOOPIDFILE", pidFile.toString()), "stop", config);
+            assertThat(stop.exitCode()).isOne();
+            assertThat(stop.out()).isEqualTo("Stopping zookeeper ... FAILED\n");
+            assertThat(stop.err())
+                    .contains(pidFile.equals(missing) ? "running as process " + server.pid() : "as the server's user");
+        }
+        Map<String, String> execStop = Map.of("ZOOPIDFILE", missing.toString(), "MAINPID", "" + server.pid());
+        assertThat(paddock.zkServer(execStop, "stop", config).exitCode()).isZero();
     }
 
     @Test

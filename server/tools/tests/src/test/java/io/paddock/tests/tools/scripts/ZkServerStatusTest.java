@@ -2,6 +2,7 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.admin.Version;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,7 +40,7 @@ class ZkServerStatusTest extends WithOneServer {
 
     @Test
     void theModeIsTheLastLineAlsoWhereBothStreamsAreOneAndNoOtherNamesARole() throws IOException {
-        Outcome status = withListener("""
+        Outcome status = withListener("Zookeeper version: " + Version.revision() + "\n" + """
                 Mode: leader
                 Epoch: 7
                 Leader: 1

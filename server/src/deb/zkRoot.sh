@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # zkEnv.sh sets the other variables.
 # Finds out whether a user other than root can change a path. zkEnv.sh sources this file when root runs a script of the Debian
 # package, whose user paddock owns the configuration, the data and the logs.
 
@@ -79,3 +79,62 @@ reserve_for_root() {
     require_root_only "$path"
   done
 }
+
+# require_root_only_conf DIRECTORY: the directory is on the class path, and these files can run code.
+require_root_only_conf() {
+  require_root_only "$1" "$1/zookeeper-env.sh" "$1/java.env" "$1/logback.xml"
+}
+
+# require_root_only_data CONFIG: after read_config, for a script that creates files in the server's directories.
+require_root_only_data() {
+  require_root_only "$1"
+  reserve_for_root directory "$cfg_data_dir" "$cfg_data_log_dir" \
+    "${cfg_data_dir:+$cfg_data_dir/version-2}" "${cfg_data_log_dir:+$cfg_data_log_dir/version-2}"
+}
+
+# check_command COMMAND ARGUMENT...: checks the paths that a subcommand of bin/paddock will use. Java has not parsed the arguments
+# yet, so this checks every one that could be such a path.
+check_command() {
+  local config=$ZOOCFG directory=paddock-ensemble argument previous='' id
+  for argument in "${@:2}"; do
+    [[ $argument != --configfile=* && $argument != --directory=* ]] || previous=${argument%%=*} argument=${argument#*=}
+    [ "$1:$previous" != init:--configfile ] || config=$argument
+    [ "$previous" != --directory ] || directory=$argument
+    previous=$argument
+  done
+  case $1:$2 in
+    demo:*)
+      reserve_for_root directory "$directory"
+      for id in 1 2 3; do
+        require_root_only_conf "$directory/server$id"
+        check_config_and_data "$directory/server$id/zoo.cfg"
+      done
+      ;;
+    init:* | recover:* | backup:restore | member:begin | member:join | member:leave) check_config_and_data "$config" ;;
+    purge:*) require_root_only "$config" ;;
+    backup:take)
+      require_root_only "$config"
+      check_destination "${@:3}"
+      ;;
+  esac
+}
+
+# check_config_and_data CONFIG: the file need not exist.
+check_config_and_data() {
+  [ ! -f "$1" ] || read_config "$1" || exit 1
+  require_root_only_data "$1"
+}
+
+# check_destination ARGUMENT...: root creates and deletes files there. The values of take's options are numbers.
+check_destination() {
+  local argument previous=
+  for argument; do
+    if [[ $argument != -* && ! ($previous == -* && $argument =~ ^[0-9]+$) ]]; then
+      service_only=true reserve_for_root directory "$argument"
+    fi
+    case $argument in *=* | *-json | *-full) previous= ;; *) previous=$argument ;; esac
+  done
+}
+
+(require_root_only "$default_conf_dir" "$default_conf_dir/logback.xml" 2>/dev/null) || default_conf_dir=$ZOOKEEPER_PREFIX/defaults
+(require_root_only "$default_log_dir" 2>/dev/null) || default_log_dir=$(readlink -f "$default_log_dir")-root

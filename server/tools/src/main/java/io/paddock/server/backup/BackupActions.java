@@ -26,56 +26,48 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The program behind {@code zkBackup.sh}, which finds the directories of the server and asks it how far it has applied. Exit code
- * 0 if it did what it was asked for, 2 if the call is wrong, 1 otherwise.
- */
-public final class BackupMain {
+/** Does the work of a {@link BackupCall}, and prints the result. Used by the main thread. */
+public final class BackupActions {
 
-    private static final int FAILED = 1;
-    private static final int MISUSED = 2;
+    /**
+     * Where a new backup ends.
+     *
+     * @param zxid the last transaction that the server has applied; {@link Long#MAX_VALUE} for the whole log
+     * @param atMs when that was the last committed transaction; 0 if unknown
+     */
+    public record Committed(long zxid, long atMs) {}
 
     private final PrintStream out;
     private final PrintStream err;
     private final BackupFolder.Locking locking;
     private final FileTimes fileTimes;
 
-    BackupMain(PrintStream out, PrintStream err) {
+    public BackupActions(PrintStream out, PrintStream err) {
         this(out, err, file -> file.tryLock() != null, FileTimes::ofFileSystem);
     }
 
-    BackupMain(PrintStream out, PrintStream err, BackupFolder.Locking locking, FileTimes fileTimes) {
+    BackupActions(PrintStream out, PrintStream err, BackupFolder.Locking locking, FileTimes fileTimes) {
         this.fileTimes = fileTimes;
         this.locking = locking;
         this.out = out;
         this.err = err;
     }
 
-    public static void main(String[] args) {
-        int code = new BackupMain(System.out, System.err).run(args);
-        System.out.flush();
-        System.exit(code);
-    }
-
-    int run(String... args) {
-        if (args.length == 4 && List.of("-h", "--help").contains(args[3])) {
-            out.print(BackupCall.HELP);
-            return 0;
-        }
+    /** Returns whether the call has succeeded. Only a take and a restore need the directories, and only a take needs the end. */
+    public boolean run(BackupCall call, DataDirs directories, Committed end) {
         try {
-            BackupCall call = BackupCall.of(args);
-            switch (call.command()) {
-                case TAKE -> take(call);
-                case LIST -> list(call);
-                case VERIFY -> verify(call);
-                case RESTORE -> restore(call);
-                case EXPORT -> export(call);
+            if (call instanceof BackupCall.Take take) {
+                take(take, directories, end);
+            } else if (call instanceof BackupCall.Restore restore) {
+                restore(restore, directories);
+            } else if (call instanceof BackupCall.Export export) {
+                export(export);
+            } else if (call instanceof BackupCall.Verify) {
+                verify(call);
+            } else {
+                list(call);
             }
-            return 0;
-        } catch (BackupCall.Misuse e) {
-            err.println(e.getMessage());
-            err.print(BackupCall.USAGE);
-            return MISUSED;
+            return true;
         } catch (BackupProblem | StorageProblem e) {
             err.println(e.getMessage());
         } catch (AccessDeniedException e) {
@@ -88,34 +80,33 @@ public final class BackupMain {
                     + (Runtime.getRuntime().maxMemory() >> 20)
                     + " MB. Set JVMFLAGS=-Xmx8g, for example, and try again.");
         }
-        return FAILED;
+        return false;
     }
 
-    private void take(BackupCall call) throws BackupProblem, IOException {
-        BackupFolder folder = new BackupFolder(call.folder());
+    private void take(BackupCall.Take call, DataDirs directories, Committed end) throws BackupProblem, IOException {
+        BackupFolder folder = new BackupFolder(call.folder);
         try (Closeable lock = folder.lock(locking, err)) {
             assert lock != null;
             long startMs = System.currentTimeMillis();
-            Pace pace = new Pace(call.megabytesPerSecond() << 20);
-            Taking.Taken taken = new Taking(
-                            folder, call.directories(), call.committedZxid(), call.committedAtMs(), pace, fileTimes)
-                    .run(call.whole());
-            if (!call.json()) {
+            Pace pace = new Pace((long) call.megabytesPerSecond << 20);
+            Taking.Taken taken =
+                    new Taking(folder, directories, end.zxid(), end.atMs(), pace, fileTimes).run(call.whole);
+            if (!call.json) {
                 out.println(Taking.summary(taken));
             }
-            recordBackup(call.directories(), startMs);
+            recordBackup(directories, startMs);
             List<Path> removed = new ArrayList<>();
-            if (call.keep() > 0) {
+            if (call.keep > 0) {
                 List<Backup> backups = folder.backups();
-                for (Backup old : backups.subList(0, Math.max(0, backups.size() - call.keep()))) {
+                for (Backup old : backups.subList(0, Math.max(0, backups.size() - call.keep))) {
                     BackupFolder.delete(old.folder());
                     removed.add(old.folder());
-                    if (!call.json()) {
+                    if (!call.json) {
                         out.println("Removed " + old.folder());
                     }
                 }
             }
-            if (call.json()) {
+            if (call.json) {
                 out.print(BackupJson.taken(taken, removed));
             }
         }
@@ -133,8 +124,8 @@ public final class BackupMain {
     }
 
     private void list(BackupCall call) throws BackupProblem, IOException {
-        for (Backup backup : new BackupFolder(call.folder()).backups()) {
-            if (call.json()) {
+        for (Backup backup : new BackupFolder(call.folder).backups()) {
+            if (call.json) {
                 out.print(BackupJson.listed(backup));
                 continue;
             }
@@ -149,14 +140,14 @@ public final class BackupMain {
     }
 
     private void verify(BackupCall call) throws BackupProblem, IOException {
-        List<Backup> backups = new BackupFolder(call.folder()).backups();
+        List<Backup> backups = new BackupFolder(call.folder).backups();
         if (backups.isEmpty()) {
-            throw new BackupProblem(call.folder() + " holds no backup.");
+            throw new BackupProblem(call.folder + " holds no backup.");
         }
         for (Backup backup : backups) {
             backup.check();
             Rebuilding rebuilt = rebuild(backup, Moment.LATEST);
-            if (call.json()) {
+            if (call.json) {
                 out.print(BackupJson.verified(backup, rebuilt));
                 continue;
             }
@@ -175,19 +166,19 @@ public final class BackupMain {
         return rebuilt;
     }
 
-    private void restore(BackupCall call) throws BackupProblem, IOException {
-        Backup backup = new BackupFolder(call.folder()).holding(call.moment());
+    private void restore(BackupCall.Restore call, DataDirs target) throws BackupProblem, IOException {
+        Moment moment = call.moment();
+        Backup backup = new BackupFolder(call.folder).holding(moment);
         backup.check();
-        if (!call.foreign() && backup.contradicts(call.directories().logs())) {
+        if (!call.foreign && backup.contradicts(target.logs())) {
             throw new BackupProblem("The backup " + backup.folder() + " belongs to another database: the log in "
-                    + call.directories().logs() + " has a different transaction "
+                    + target.logs() + " has a different transaction "
                     + Zxid.toHex(backup.manifest().last().zxid())
                     + ". Add --foreign to replace this server's data anyway.");
         }
-        Rebuilding rebuilt = rebuild(backup, call.moment());
+        Rebuilding rebuilt = rebuild(backup, moment);
         long zxid = rebuilt.tree().lastZxid();
         int ephemerals = rebuilt.endSessions();
-        DataDirs target = call.directories();
         PrivateFiles.createDirectories(target.snapshots());
         PrivateFiles.createDirectories(target.logs());
         target.prepare(true);
@@ -197,13 +188,13 @@ public final class BackupMain {
             assert lock != null;
             HistoryReplacement replacement = new HistoryReplacement(FileDisk.ownerOnly(), target);
             epoch = chooseEpoch(
-                    call, replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder()).newestEpoch()));
+                    call, replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder).newestEpoch()));
             former = replacement.replaceBy(rebuilt.tree(), epoch);
             giveToDirectoryOwner(
                     SnapshotFile.list(new FileDisk(), target.snapshots()).get(0).path());
             former.forEach(this::giveToDirectoryOwner);
         }
-        if (call.json()) {
+        if (call.json) {
             out.print(BackupJson.restored(backup, rebuilt, zxid, ephemerals, epoch, former));
             return;
         }
@@ -217,8 +208,8 @@ public final class BackupMain {
         }
     }
 
-    private long chooseEpoch(BackupCall call, HistoryReplacement.Epochs epochs) throws BackupProblem {
-        if (call.epoch() == 0) {
+    private long chooseEpoch(BackupCall.Restore call, HistoryReplacement.Epochs epochs) throws BackupProblem {
+        if (call.epoch == 0) {
             if (epochs.replacesUnusedRestore()) {
                 err.println(
                         "Warning: this server was just restored to another state, so it gets a higher epoch. Restore the other"
@@ -227,11 +218,11 @@ public final class BackupMain {
             }
             return epochs.usual();
         }
-        if (call.epoch() < epochs.lowest()) {
-            throw new BackupProblem("--epoch is " + call.epoch() + ", but this server needs at least " + epochs.lowest()
+        if (call.epoch < epochs.lowest()) {
+            throw new BackupProblem("--epoch is " + call.epoch + ", but this server needs at least " + epochs.lowest()
                     + ". Restore every server with --epoch " + epochs.usual() + ".");
         }
-        return call.epoch();
+        return call.epoch;
     }
 
     /** After a restore by root, the server's user could not read a private file otherwise. */
@@ -250,16 +241,17 @@ public final class BackupMain {
         }
     }
 
-    private void export(BackupCall call) throws BackupProblem, IOException {
-        Backup backup = new BackupFolder(call.folder()).holding(call.moment());
+    private void export(BackupCall.Export call) throws BackupProblem, IOException {
+        Moment moment = call.moment();
+        Backup backup = new BackupFolder(call.folder).holding(moment);
         backup.check();
-        Rebuilding rebuilt = rebuild(backup, call.moment());
+        Rebuilding rebuilt = rebuild(backup, moment);
         // Access lists hold hashes of passwords.
-        Path file = call.file();
+        Path file = call.file;
         if (Files.exists(file)) {
             throw new BackupProblem(file + " exists already.");
         }
-        io.paddock.common.Path root = io.paddock.common.Path.of(call.path());
+        io.paddock.common.Path root = io.paddock.common.Path.of(call.path);
         if (rebuilt.tree().find(root) == Tree.NONE) {
             throw new BackupProblem("There was no znode " + root + " at that moment.");
         }
@@ -272,7 +264,7 @@ public final class BackupMain {
             throw e;
         }
         Files.move(unfinished, file);
-        if (call.json()) {
+        if (call.json) {
             out.print(BackupJson.exported(backup, rebuilt, count, file));
             return;
         }

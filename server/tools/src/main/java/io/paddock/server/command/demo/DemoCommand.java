@@ -1,0 +1,227 @@
+package io.paddock.server.command.demo;
+
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.command.local.ScriptStatus;
+import io.paddock.server.command.terminal.Aliased;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Subcommand;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.config.keys.Keys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Starts, shows and stops the servers of the demonstration. */
+@Command(name = "demo", header = "Run three servers on this machine")
+public final class DemoCommand implements Subcommand, Aliased {
+
+    private static final String USAGE = """
+            Usage: zkEnsemble.sh [--directory DIR] [--port PORT] [--table] {start|status|stop} [SERVER...]
+              start    creates missing files in DIR (default: ./paddock-ensemble), starts servers 1, 2 and 3, and
+                       waits until they serve
+              status   shows each server's role, or why it is not serving; exits with 1 if any server is not serving.
+                       Prints a table on a terminal or with --table, and otherwise one "Server N: ..." line per server
+              stop     stops the servers and keeps their data; remove DIR to delete the data
+            SERVER is 1, 2 or 3 and limits the command to that server, for example to try a failover.
+            Clients connect to PORT (2181), PORT+1 and PORT+2. The quorum ports are PORT+10 to PORT+12, and the election ports
+            are PORT+20 to PORT+22. The consoles are on PORT+30 to PORT+32, and the metrics on PORT+50 to PORT+52.
+            """;
+
+    private static final String COLUMNS = "%-6s  %-11s  %-5s  %-15s  %-31s  %-30s  %s\n";
+    private static final Duration START_LIMIT = Duration.ofSeconds(30);
+    private static final long POLL_MS = 100;
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "start, status or stop.")
+    String action;
+
+    @Parameters(index = "1..*", paramLabel = "SERVER", description = "1, 2 or 3; default: all.")
+    List<String> ids = new ArrayList<>();
+
+    @Option(names = "--directory", paramLabel = "DIR", description = "Holds the files; default: ./paddock-ensemble.")
+    Path directory = Path.of("paddock-ensemble");
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The first client port; default: 2181.")
+    String port = "2181";
+
+    @Option(names = "--table", description = "Print the status as a table, also into a pipe.")
+    boolean table;
+
+    private Terminal terminal;
+
+    @Override
+    public Exit run(Terminal terminal) throws IOException, InterruptedException {
+        if (directory.toString().isEmpty()) {
+            throw new IOException("--directory needs a folder.");
+        } else if (!port.matches("[0-9]{1,5}")) {
+            throw new IOException("--port needs a number, found \"" + port + "\".");
+        }
+        this.terminal = terminal;
+        directory = directory.toAbsolutePath();
+        table |= terminal.isInteractive(); // Scripts keep getting the lines that they parse.
+        boolean succeeded = switch (action) {
+            case "start" -> start(servers());
+            case "status" -> status(servers());
+            case "stop" -> stop(servers());
+            default -> throw new UsageError("Unknown action " + action + ".");
+        };
+        return succeeded ? Exit.OK : Exit.FAILED;
+    }
+
+    @Override
+    public Exit scriptHelp(Terminal terminal) {
+        terminal.rawOut().print(USAGE);
+        return Exit.OK;
+    }
+
+    @Override
+    public Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException {
+        if (problem instanceof MissingParameterException missing
+                && missing.getMissing().get(0).isOption()) {
+            throw new IOException(problem.getMessage());
+        }
+        terminal.rawErr().print(USAGE);
+        return Exit.USAGE;
+    }
+
+    private List<DemoServer> servers() throws IOException {
+        for (String id : ids) {
+            if (!id.matches("[123]")) {
+                throw new IOException("there is no server \"" + id + "\": they are 1, 2 and 3.");
+            }
+        }
+        return ids.isEmpty()
+                ? all()
+                : ids.stream().map(Integer::valueOf).map(this::server).toList();
+    }
+
+    private List<DemoServer> all() {
+        return DemoServer.IDS.stream().map(this::server).toList();
+    }
+
+    private DemoServer server(int id) {
+        return new DemoServer(id, directory.resolve("server" + id));
+    }
+
+    private boolean start(List<DemoServer> servers) throws IOException, InterruptedException {
+        boolean succeeded = true;
+        for (DemoServer server : servers) {
+            server.writeConfiguration(Integer.parseInt(port));
+            print("Server " + server.id() + ", clients on port " + server.clientPort() + ": ");
+            succeeded &= server.start(terminal);
+        }
+        if (!succeeded) {
+            return false;
+        }
+        for (DemoServer server : all()) {
+            server.writeConfiguration(Integer.parseInt(port));
+        }
+        succeeded = awaitService(servers);
+        for (DemoServer server : servers) {
+            if (!console(server).equals("-")) {
+                terminal.note(
+                        "Console of server " + server.id() + ": " + console(server) + "  Metrics: " + metrics(server));
+            }
+        }
+        String addresses =
+                all().stream().map(server -> "127.0.0.1:" + server.clientPort()).collect(Collectors.joining(","));
+        print("Clients connect to " + addresses + ". Their files are in " + directory + ".\n");
+        return succeeded;
+    }
+
+    private boolean awaitService(List<DemoServer> servers) throws InterruptedException {
+        if (all().stream().filter(DemoServer::hasProcess).count() < 2) {
+            print("A quorum needs 2 of the 3 servers: start another one.\n");
+            return true;
+        }
+        List<DemoServer> waiting = new ArrayList<>(servers);
+        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        waiting.removeIf(DemoServer::isServing);
+        while (!waiting.isEmpty() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL_MS);
+            waiting.removeIf(DemoServer::isServing);
+        }
+        if (!waiting.isEmpty()) {
+            String ids = waiting.stream().map(server -> "" + server.id()).collect(Collectors.joining(" "));
+            print("Not serving yet: " + ids + ". To see why: zkEnsemble.sh --directory " + directory + " status\n");
+        }
+        return waiting.isEmpty();
+    }
+
+    private boolean stop(List<DemoServer> servers) throws IOException, InterruptedException {
+        boolean succeeded = true;
+        for (DemoServer server : servers) {
+            requireFiles(server);
+            print("Server " + server.id() + ": ");
+            succeeded &= server.stop(terminal);
+        }
+        return succeeded;
+    }
+
+    private boolean status(List<DemoServer> servers) throws IOException {
+        boolean allServe = true;
+        for (DemoServer server : servers) {
+            requireFiles(server);
+            ScriptStatus report = server.status();
+            allServe &= report.server().isServing();
+            if (table && server.equals(servers.get(0))) {
+                print(String.format(COLUMNS, "SERVER", "ROLE", "EPOCH", "CLIENTS", "CONSOLE", "METRICS", "STATE"));
+            }
+            print(table ? row(server, report) : "Server " + server.id() + ": " + line(report) + "\n");
+        }
+        return allServe;
+    }
+
+    private static String line(ScriptStatus report) {
+        return report.server().isServing()
+                ? report.details().stream()
+                        .map(detail -> ", " + detail)
+                        .collect(Collectors.joining("", report.result(), ""))
+                : report.result() + " " + report.details().get(0);
+    }
+
+    private static String row(DemoServer server, ScriptStatus report) {
+        EnsembleView view = report.server().view();
+        String role = report.server().mode().text();
+        String state = "-";
+        if (view != null) {
+            state = view.votersInSync() > 0
+                    ? view.votersInSync() + " of " + view.voters() + " voters in sync"
+                    : view.behind() + (view.behind() == 1 ? " transaction behind" : " transactions behind");
+        } else if (!report.server().isServing() && server.hasProcess()) {
+            state = report.details().get(0);
+        } else if (!report.server().isServing()) {
+            role = "stopped";
+        }
+        String epoch = view == null ? "-" : Long.toString(view.epoch());
+        String clients = "127.0.0.1:" + server.clientPort();
+        return String.format(COLUMNS, server.id(), role, epoch, clients, console(server), metrics(server), state);
+    }
+
+    private static String console(DemoServer server) {
+        return server.url(Keys.ADMIN_PORT, "/console/");
+    }
+
+    private static String metrics(DemoServer server) {
+        return server.url(Keys.HEALTH_PORT, "/metrics");
+    }
+
+    private void requireFiles(DemoServer server) throws IOException {
+        if (!Files.isDirectory(server.home())) {
+            throw new IOException("there is no ensemble in " + directory + ".");
+        }
+    }
+
+    private void print(String text) {
+        terminal.rawOut().print(text);
+    }
+}

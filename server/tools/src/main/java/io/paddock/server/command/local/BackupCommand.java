@@ -1,0 +1,175 @@
+package io.paddock.server.command.local;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.backup.BackupActions;
+import io.paddock.server.backup.BackupActions.Committed;
+import io.paddock.server.backup.BackupCall;
+import io.paddock.server.backup.BackupCall.Export;
+import io.paddock.server.backup.BackupCall.Listing;
+import io.paddock.server.backup.BackupCall.Restore;
+import io.paddock.server.backup.BackupCall.Take;
+import io.paddock.server.backup.BackupCall.Verify;
+import io.paddock.server.command.servers.ClientSettings;
+import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.terminal.Aliased;
+import io.paddock.server.command.terminal.CommonsCliStyle;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Subcommand;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.runtime.scripts.ConfigQuery;
+import io.paddock.server.storage.recovery.DataDirs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Finds the server's directories and its last committed zxid, and hands the subcommand to {@link BackupActions}. */
+@Command(
+        name = "backup",
+        header = "Take, list, verify, restore or export backups",
+        subcommands = {Take.class, Listing.class, Verify.class, Restore.class, Export.class},
+        modelTransformer = BackupCommand.Parsing.class)
+public final class BackupCommand implements Subcommand, Aliased {
+
+    private static final String USAGE = """
+            usage: zkBackup.sh [--config <conf-dir>] take <folder> [--full] [--keep <backups>] [--rate <MB per second>] [--json]
+                   zkBackup.sh list <folder> [--json]
+                   zkBackup.sh verify <folder> [--json]
+                   zkBackup.sh [--config <conf-dir>] restore <folder> [--zxid <zxid> | --time <time>] [--epoch <epoch>] [--foreign] [--json]
+                   zkBackup.sh export <folder> <path> <file> [--zxid <zxid> | --time <time>] [--json]
+            """;
+
+    private static final String HELP = USAGE + """
+
+              take       back up the server; later calls copy only the new transactions
+              list       show the zxids and times that each backup can restore
+              verify     check the checksums and load each backup
+              restore    replace the data of a stopped server
+              export     write a subtree to a file for the import command of zkCli.sh
+
+              --full     start a new backup from the latest snapshot
+              --keep     delete all but this many of the newest backups
+              --rate     limit the copy speed; default 32, 0 for no limit
+              --zxid     the state after this transaction; default: the newest state
+              --time     the state at this time: 2026-12-21T14:30:00 (local) or 2026-12-21T14:30:00Z (UTC)
+              --epoch    the new epoch, if the servers would otherwise get different ones
+              --foreign  restore even if the backup belongs to another database
+              --json     print JSON; list and verify print one line for each backup
+            """;
+
+    static final class Parsing implements CommandLine.IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec backup) {
+            for (CommandLine call : backup.subcommands().values()) {
+                call.getCommandSpec().preprocessor(new CommonsCliStyle());
+                call.registerConverter(int.class, Parsing::wholeNumber);
+            }
+            return backup;
+        }
+
+        private static int wholeNumber(String text) {
+            if (!text.matches("[0-9]{1,9}")) {
+                throw new TypeConversionException("'" + text + "'; it must be a whole number.");
+            }
+            return Integer.parseInt(text);
+        }
+    }
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Exit run(Terminal terminal) throws IOException {
+        CommandLine.ParseResult parsed = spec.commandLine().getParseResult().subcommand();
+        if (parsed.hasMatchedOption("--zxid") && parsed.hasMatchedOption("--time")) {
+            throw new UsageError("--zxid and --time exclude each other.");
+        }
+        BackupCall call = (BackupCall) parsed.commandSpec().userObject();
+        ServerProcess server = call instanceof Take || call instanceof Restore ? ServerProcess.of(terminal) : null;
+        DataDirs directories = server == null ? null : DataDirs.of(server.dataDir(), server.dataLogDir());
+        Committed end = call instanceof Take take ? askServer(server.config(), take, terminal) : null;
+        if (call instanceof Take && end == null) {
+            return Exit.FAILED;
+        }
+        BackupActions actions = new BackupActions(terminal.rawOut(), terminal.rawErr());
+        return actions.run(call, directories, end) ? Exit.OK : Exit.FAILED;
+    }
+
+    /** Returns null, and prints the reason, if the log may hold uncommitted transactions that the server cannot tell apart. */
+    static Committed askServer(LocalConfig config, Take take, Terminal terminal) throws IOException {
+        ConfigQuery values = config.values();
+        Server address = config.clientAddress();
+        terminal.rawErr().print(config.values().portSearch());
+        long askedAtMs = System.currentTimeMillis();
+        Status status = status(address, values.isSecure(), take.clientConfiguration);
+        if (status.mode() == Mode.READ_ONLY) {
+            terminal.error("the server on port " + address.port() + " is read-only because it has no quorum.");
+            terminal.note(
+                    "Its data can be outdated, and its log can hold uncommitted transactions. Take the backup on a member of the quorum.");
+        } else if (status.isServing() && status.zxid() != ServerStatus.UNKNOWN) {
+            // A member can be behind the quorum for syncLimit ticks before it stops serving.
+            long lagMs = positive(values.value(Keys.SYNC_LIMIT), 5) * positive(values.value(Keys.TICK_TIME), 3000);
+            return new Committed(status.zxid(), askedAtMs - (status.mode() == Mode.STANDALONE ? 0 : lagMs));
+        } else if (!values.isMember()) {
+            return new Committed(Long.MAX_VALUE, askedAtMs);
+        } else if (values.isSecure() && status.failure() != null) {
+            terminal.error("cannot query the server on TLS port " + address.port() + ": " + status.problem());
+            terminal.note("This command reads the zookeeper.ssl.* properties of its trust store and key store from"
+                    + " CLIENT_JVMFLAGS, or from the --client-configuration of paddock backup take.");
+        } else {
+            terminal.error("the server does not answer on port " + address.port() + ", or has no quorum.");
+            terminal.note("A member's log can hold uncommitted transactions, and only a running server knows the last"
+                    + " committed zxid. Take the backup on a member that is serving requests.");
+        }
+        return null;
+    }
+
+    private static Status status(Server address, boolean secure, Path properties) {
+        try {
+            String file = secure ? Objects.toString(properties, null) : null;
+            ClientSettings settings = ClientSettings.read(file, System.getProperties(), "");
+            return settings.forPort(secure).probe().statusOf(address);
+        } catch (IOException e) {
+            return new Status(address, "", e);
+        }
+    }
+
+    private static long positive(String text, long otherwise) {
+        return ServerStatus.number(text) > 0 ? ServerStatus.number(text) : otherwise;
+    }
+
+    @Override
+    public Exit scriptHelp(Terminal terminal) {
+        terminal.rawOut().print(HELP);
+        return Exit.OK;
+    }
+
+    @Override
+    public Exit scriptMisuse(Terminal terminal, ParameterException problem) {
+        CommandLine named = problem.getCommandLine();
+        if (named.getCommand() instanceof BackupCommand && problem instanceof UnmatchedArgumentException unknown) {
+            terminal.note("There is no command '" + unknown.getUnmatched().get(0) + "'.");
+        } else if (problem.getArgSpec() instanceof OptionSpec option && option.type() == int.class) {
+            terminal.note(option.longestName() + " is '" + problem.getValue() + "'; it must be a whole number.");
+        } else {
+            String needs =
+                    named.getCommand() instanceof Export ? "a folder, a path and a file" : "the folder of the backups";
+            terminal.note(CommonsCliStyle.describe(
+                    problem, named.getCommandName() + " needs " + needs + ", and nothing else."));
+        }
+        terminal.rawErr().print(USAGE);
+        return Exit.USAGE;
+    }
+}

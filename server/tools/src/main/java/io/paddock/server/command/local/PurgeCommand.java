@@ -1,0 +1,75 @@
+package io.paddock.server.command.local;
+
+import io.paddock.server.command.terminal.Aliased;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Subcommand;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.runtime.PurgeMain;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.Retention;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Purges the directories of the local server, which may be running. */
+@Command(name = "purge", header = "Delete old snapshots and transaction logs", exitCodeOnInvalidInput = 1)
+public final class PurgeCommand implements Subcommand, Aliased {
+
+    @Option(names = "-n", paramLabel = "COUNT", description = "Keep this many valid snapshots, at least 3, and logs.")
+    Integer count;
+
+    @Option(names = "--keep-one", description = "Keep only the newest valid snapshot and its logs; for a full disk.")
+    boolean keepOne;
+
+    @Option(names = "--json", description = "Print JSON.")
+    boolean json;
+
+    @Override
+    public Exit run(Terminal terminal) throws IOException {
+        if (keepOne ? count != null : count == null || count < Retention.KEEP_MIN) {
+            throw new UsageError("Pass either -n with a count of at least " + Retention.KEEP_MIN + ", or --keep-one.");
+        }
+        ServerProcess server = ServerProcess.of(terminal);
+        for (Path directory : List.of(server.dataLogDir(), server.dataDir())) {
+            if (!Files.exists(directory)) {
+                throw new UsageError(directory + " does not exist, or this user may not read it.");
+            }
+        }
+        DataDirs directories = DataDirs.of(server.dataDir(), server.dataLogDir());
+        PurgeMain purge = new PurgeMain(terminal.rawOut(), terminal.rawErr(), json);
+        return purge.purge(directories, keepOne ? 1 : count) == 0 ? Exit.OK : Exit.FAILED;
+    }
+
+    @Override
+    public Exit scriptHelp(Terminal terminal) {
+        terminal.rawOut().print("""
+                Usage: zkCleanup.sh [--config <conf-dir>] {-n <count> | --keep-one} [--json]
+
+                Deletes old snapshots and transaction logs. The server may be running.
+
+                  -n <count>  keep this many valid snapshots, at least 3, and the logs that they need
+                  --keep-one  keep only the newest valid snapshot and the logs after it; for a full disk
+                  --json      print the result as JSON, and all other output to standard error
+                  --config    the directory with zoo.cfg
+                """);
+        return Exit.OK;
+    }
+
+    /** ZooKeeper's script leaves the explanation to {@code PurgeTxnLog}. */
+    @Override
+    public Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException {
+        ServerProcess server = ServerProcess.of(terminal);
+        List<String> words = new ArrayList<>(List.of("" + server.dataLogDir(), "" + server.dataDir()));
+        problem.getCommandLine().getParseResult().originalArgs().stream()
+                .skip(1)
+                .forEach(words::add);
+        PurgeMain purge = new PurgeMain(terminal.rawOut(), terminal.rawErr(), words.remove("--json"));
+        return purge.run(words.toArray(String[]::new)) == 0 ? Exit.OK : Exit.FAILED;
+    }
+}

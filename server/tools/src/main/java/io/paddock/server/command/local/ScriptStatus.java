@@ -1,0 +1,83 @@
+package io.paddock.server.command.local;
+
+import io.paddock.client.FourLetterWord;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.runtime.scripts.ConfigQuery;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A server's state in the words of {@code zkServer.sh status}.
+ *
+ * @param used the response to that command; may be empty
+ * @param failure null if a response arrived
+ */
+public record ScriptStatus(ServerStatus server, String used, IOException failure) {
+
+    private static final int PORT_MAX = 65535;
+
+    public static ScriptStatus ask(ConfigQuery config) {
+        try {
+            ServerStatus status = new ServerStatus(ask(config, "srvr").stripTrailing(), "");
+            boolean hasDetails = status.isServing() && status.isPaddock();
+            String peer = hasDetails && status.mode() != Mode.STANDALONE ? askOptional(config, "peer") : "";
+            String used = hasDetails ? askOptional(config, "used") : "";
+            return new ScriptStatus(new ServerStatus(status.srvr(), peer), used, null);
+        } catch (IOException e) {
+            return new ScriptStatus(new ServerStatus("", ""), "", e);
+        }
+    }
+
+    private static String ask(ConfigQuery config, String command) throws IOException {
+        int port = config.port().matches("\\+?[0-9]{1,9}") ? Integer.parseInt(config.port()) : 0;
+        if (port < 1 || port > PORT_MAX) {
+            throw new IOException(config.port() + " is not a port: expected a number from 1 to " + PORT_MAX + ".");
+        }
+        return config.isSecure()
+                ? FourLetterWord.askOverTls(config.address(), port, command)
+                : FourLetterWord.ask(config.address(), port, command);
+    }
+
+    /** Earlier Paddock releases may not know the command, and then send nothing. */
+    private static String askOptional(ConfigQuery config, String command) {
+        try {
+            return ask(config, command);
+        } catch (IOException e) {
+            return ""; // The mode is known, so the command still succeeds.
+        }
+    }
+
+    /** Returns the line that scripts read. */
+    public String result() {
+        return server.isServing()
+                ? "Mode: " + server.mode().text()
+                : "Error contacting service. It is probably not running.";
+    }
+
+    /** Returns what the server knows of its ensemble, or else why it is not serving. */
+    public List<String> details() {
+        if (failure != null) {
+            return List.of(failure.getMessage());
+        } else if (server.isServing()) {
+            return lines(server.peer(), "(Epoch|Leader|Behind|Quorum|Server -?[0-9]+):.*");
+        } else if (server.srvr().isEmpty()) {
+            return List.of("A process listens on that port but does not answer four-letter words.");
+        }
+        String hint = server.isRunning() ? "\nIt is starting or stopping, or has no quorum." : "";
+        return lines("A process listens on that port but does not serve: " + server.srvr() + hint, "(?s).*");
+    }
+
+    List<String> usage() {
+        return lines(used, "(Tree|Watches|Heap|Disk|Out of)[ A-Za-z]*: .*");
+    }
+
+    /** Scripts search the output for "leader", "follower" or "observer", and must find only the mode of this server. */
+    private static List<String> lines(String text, String pattern) {
+        return text.lines()
+                .filter(line -> line.matches(pattern))
+                .map(line -> line.replaceFirst("^Leader:", "Leading server:")
+                        .replaceAll("(^| )(lead|follow|observ)er(?=[ ,;]|$)", "$1$2ing server"))
+                .toList();
+    }
+}

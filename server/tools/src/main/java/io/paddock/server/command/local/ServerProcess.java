@@ -1,0 +1,174 @@
+package io.paddock.server.command.local;
+
+import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.config.keys.Keys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Finds and stops the process of a server on this machine. Process IDs are reused, above all after a reboot. So a process counts only if its
+ * command line names this server's configuration or data.
+ *
+ * @param defaultData the data directory of the built-in defaults
+ * @param chosenPidFile the value of {@code ZOOPIDFILE}; may be empty
+ */
+public record ServerProcess(LocalConfig config, Path defaultData, String chosenPidFile) {
+
+    private static final long POLL_MS = 20;
+
+    /** Returns the server that {@code bin/paddock} has chosen. */
+    public static ServerProcess of(Terminal terminal) throws IOException {
+        return of(LocalConfig.read(terminal), terminal.environment());
+    }
+
+    public static ServerProcess of(LocalConfig config, Map<String, String> environment) {
+        Path defaultData = Path.of(environment.getOrDefault("ZOOKEEPER_PREFIX", ""), "data");
+        return new ServerProcess(config, defaultData, environment.getOrDefault("PADDOCK_PID_FILE", ""));
+    }
+
+    /** Prepares the environment of a new server: undoes what {@code bin/paddock} has changed for its own JVM, and removes passwords. */
+    public static void restoreEnvironment(Map<String, String> environment) {
+        for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "LC_ALL")) {
+            String saved = environment.remove("SERVER_" + name);
+            environment.compute(name, (key, now) -> saved == null ? now : saved.isEmpty() ? null : saved);
+        }
+        environment.keySet().removeAll(List.of("ZOO_AUTH", "PADDOCK_SERVER_FLAGS"));
+    }
+
+    /** Returns the seconds in a variable such as {@code ZOO_STOP_WAIT}, which may be null. */
+    public static Duration waitLimit(String seconds) {
+        return Duration.ofSeconds(seconds != null && seconds.matches("[0-9]{1,9}") ? Long.parseLong(seconds) : 60);
+    }
+
+    Path dataDir() throws IOException {
+        return config.file() == null ? defaultData : config.dataDir();
+    }
+
+    Path dataLogDir() throws IOException {
+        return config.file() == null ? defaultData : config.dataLogDir();
+    }
+
+    /** Also works without a {@code dataDir}, with which no server starts. */
+    Path dataFile(String name) {
+        return config.file() == null
+                ? defaultData.resolve(name)
+                : Path.of(config.values().value(Keys.DATA_DIR), name);
+    }
+
+    public Path pidFile() {
+        String directory =
+                config.file() == null ? defaultData.toString() : config.values().pidDirectory();
+        return chosenPidFile.isEmpty() ? Path.of(directory, "zookeeper_server.pid") : Path.of(chosenPidFile);
+    }
+
+    /** Returns the process of the PID file, if that is this server. */
+    public Optional<ProcessHandle> find() {
+        return process(firstLine(pidFile()));
+    }
+
+    /** Also finds a server that runs in the foreground or under a service manager. */
+    Optional<ProcessHandle> lockHolder() {
+        return process(firstLine(dataFile("version-2/paddock.lock")));
+    }
+
+    /** Returns ZooKeeper's words for the result. Throws if the server is, or may be, still running. */
+    public String stop(Duration limit, Consumer<String> notes) throws IOException, InterruptedException {
+        Path file = pidFile();
+        Optional<ProcessHandle> process = find();
+        if (process.isPresent()) {
+            terminate(process.get(), limit);
+        } else if (!Files.notExists(file) && !(Files.isReadable(file) && Files.isWritable(file))) {
+            throw new IOException("Permission denied: " + file
+                    + ". The server may be running. Run the command as the server's user.");
+        } else {
+            Optional<ProcessHandle> holder = lockHolder();
+            // systemd sets MAINPID for ExecStop, and then stops the process itself.
+            if (holder.isPresent() && System.getenv("MAINPID") == null) {
+                throw new IOException(
+                        "The server is running as process " + holder.get().pid() + ", which is not in " + file
+                                + ". Stop it through its service manager, or with kill.");
+            } else if (!Files.isRegularFile(file)) {
+                return "no zookeeper to stop (could not find file " + file + ")";
+            }
+            notes.accept("Process '" + firstLine(file) + "' from " + file + " is not running, or is not this server.");
+        }
+        if (!file.toFile().delete() && Files.exists(file)) {
+            notes.accept("Cannot delete " + file + ".");
+        }
+        return "STOPPED";
+    }
+
+    private static void terminate(ProcessHandle process, Duration limit) throws IOException, InterruptedException {
+        if (!process.destroy() && isAlive(process)) {
+            throw new IOException(
+                    "This user may not stop process " + process.pid() + ". Run the command as the server's user.");
+        }
+        long start = System.nanoTime();
+        while (isAlive(process)) {
+            if (System.nanoTime() - start >= limit.toNanos()) {
+                throw new IOException("Process " + process.pid() + " is still running " + limit.toSeconds()
+                        + " s after SIGTERM. Acknowledged writes are on disk, so kill -9 is safe.");
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    /** Java takes a zombie for alive, and in a container nobody may ever reap it. */
+    private static boolean isAlive(ProcessHandle process) {
+        return !firstLine(Path.of("/proc/" + process.pid() + "/stat")).matches(".*\\) Z [^)]*") && process.isAlive();
+    }
+
+    Optional<ProcessHandle> process(String pid) {
+        return pid.matches("[0-9]{1,9}")
+                ? ProcessHandle.of(Long.parseLong(pid)).filter(this::isThisServer)
+                : Optional.empty();
+    }
+
+    private boolean isThisServer(ProcessHandle process) {
+        Path proc = Path.of("/proc/" + process.pid());
+        boolean hasProc = Files.isReadable(proc.resolve("cmdline"));
+        // On Linux, ProcessHandle reads only the first 4 KB of a command line.
+        String[] words = hasProc
+                ? text(proc.resolve("cmdline")).split("\0", 0)
+                : process.info().arguments().orElse(null);
+        if (words == null) {
+            return process.info().command().orElse("").contains("java");
+        } else if (words.length < 2
+                || !words[words.length - 2].matches(".*(QuorumPeerMain|ZooKeeperServerMain)|--embedded")) {
+            return false;
+        }
+        Path base = hasProc ? proc.resolve("cwd") : Path.of("");
+        Path named = base.resolve(words[words.length - 1]);
+        try {
+            return isSame(named, config.file())
+                    || isSame(named, dataDir())
+                    || isSame(base.resolve(LocalConfig.read(named).dataDir()), dataDir());
+        } catch (IOException noSuchConfiguration) {
+            return false;
+        }
+    }
+
+    private static boolean isSame(Path a, Path b) throws IOException {
+        return a.equals(b) || (b != null && Files.exists(a) && Files.exists(b) && Files.isSameFile(a, b));
+    }
+
+    static String firstLine(Path file) {
+        return text(file).lines().findFirst().orElse("").strip();
+    }
+
+    /** Returns an empty string if the file cannot be read. */
+    private static String text(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), System.getProperty("native.encoding"));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.paddock.server.command.terminal;
+
+import java.io.IOException;
+import picocli.CommandLine.ParameterException;
+
+/** A subcommand that also has a script, such as {@code zkBackup.sh}. The script keeps its own usage text and exit codes. */
+public interface Aliased {
+
+    /** Responds to the script's {@code --help}. */
+    Exit scriptHelp(Terminal terminal);
+
+    /** Responds to wrong arguments of the script. */
+    Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException;
+
+    /** Returns the script's path, or an empty string if the user has called {@code paddock}. */
+    static String script(Terminal terminal) {
+        return terminal.environment().getOrDefault("PADDOCK_ALIAS", "");
+    }
+}
