@@ -105,7 +105,8 @@ public final class AccessRules implements AclRules {
         return any;
     }
 
-    private boolean isValid(AuthId id) {
+    /** Whether an ACL entry may have this identity. */
+    public boolean isValid(AuthId id) {
         int slot = id.hashCode() & (VALID_SLOTS - 1);
         if (id.equals(valid[slot])) {
             return true;
@@ -132,7 +133,8 @@ public final class AccessRules implements AclRules {
         return isWorld ? id.equals(AuthId.ANYONE) : scheme.isValid(id.id());
     }
 
-    private boolean names(AuthId id, List<AuthId> who) {
+    /** Whether the identity of an ACL entry matches one of these. Neither {@code skipACL} nor the super user matters here. */
+    public boolean names(AuthId id, List<AuthId> who) {
         if (id == AuthId.ANYONE || id.equals(AuthId.ANYONE)) {
             return true;
         }
@@ -149,7 +151,8 @@ public final class AccessRules implements AclRules {
         return false;
     }
 
-    private static Acl mask(Acl entry) {
+    /** Returns the entry without the hash of a password. */
+    public static Acl mask(Acl entry) {
         AuthId id = entry.id();
         return DigestScheme.NAME.equals(id.scheme())
                 ? new Acl(entry.perms(), new AuthId(id.scheme(), DigestScheme.mask(id.id())))

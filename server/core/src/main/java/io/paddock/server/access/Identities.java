@@ -45,7 +45,7 @@ public final class Identities {
         return all;
     }
 
-    static boolean isSuper(List<AuthId> who) {
+    public static boolean isSuper(List<AuthId> who) {
         for (int i = 0; i < who.size(); i++) {
             if (who.get(i).scheme().equals(SUPER_SCHEME)) {
                 return true;

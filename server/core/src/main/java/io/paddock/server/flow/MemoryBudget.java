@@ -191,6 +191,11 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(64 * MIB, heapBytes / 128);
     }
 
+    /** What an access policy observes; unused without one. At the limit the observations are incomplete. */
+    public long accessObservationBytes() {
+        return Math.min(32 * MIB, heapBytes / 128);
+    }
+
     /** A search of the logs, or a rebuilt subtree. Its text can take as much again. At the limit a page ends early, and a rebuild fails. */
     public long historyBytes() {
         return Math.min(256 * MIB, heapBytes / 32);

@@ -3,6 +3,7 @@ package io.paddock.server.read;
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.server.policy.Grants;
 import java.util.List;
 
 /**
@@ -25,11 +26,14 @@ public final class DeferredRead {
     final ClientRequest request;
     final long sessionId;
     final List<AuthId> identities;
+    final Grants grants;
     private final int expectedBytes;
     private boolean claimed;
 
     /** @param request null for a request that needs only its place in the history, such as a ping */
-    public DeferredRead(ClientRequest request, long sessionId, List<AuthId> identities, int expectedBytes) {
+    public DeferredRead(
+            ClientRequest request, long sessionId, List<AuthId> identities, int expectedBytes, Grants grants) {
+        this.grants = grants;
         this.request = request;
         this.sessionId = sessionId;
         this.identities = identities;

@@ -73,7 +73,8 @@ public final class DeferredReadLookup {
             return null;
         }
         scratch.clear();
-        ErrorCode err = nodes.serve(read.request, read.sessionId, read.identities, scratch, null, Integer.MAX_VALUE);
+        ErrorCode err = nodes.serve(
+                read.request, read.sessionId, read.identities, read.grants, scratch, null, Integer.MAX_VALUE);
         nodes.takeSteps(); // The next request starts its own count.
         long growth = growth(read, scratch.size());
         DeferredRead.Result result = null;

@@ -23,6 +23,7 @@ import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeView;
@@ -265,10 +266,13 @@ public final class NodeReads {
             ClientRequest request,
             long sessionId,
             List<AuthId> caller,
+            Grants grants,
             WireOutput out,
             ResponseReferences references,
             int bytesMax) {
-        if (request instanceof GetData get) {
+        if (!grants.allows(request)) {
+            return ErrorCode.NO_AUTH;
+        } else if (request instanceof GetData get) {
             return getData(caller, get.path(), references, out, Integer.MAX_VALUE);
         } else if (isKeeperRead(request)) {
             return keeper.serve(request, caller, out, references, bytesMax);
@@ -281,13 +285,18 @@ public final class NodeReads {
         } else if (request instanceof GetChildrenPage get) {
             return getChildrenPage(caller, get, out);
         } else if (request instanceof GetAcl get) {
-            return getAcl(caller, get.path(), out);
+            return getAcl(caller, grants, get.path(), out);
         } else if (request instanceof MultiRead multi) {
-            return multiRead(caller, multi, out, references, bytesMax);
+            return multiRead(caller, grants, multi, out, references, bytesMax);
         } else if (request instanceof GetAllChildrenNumber get) {
             return countDescendants(caller, get.path(), out);
         } else if (request instanceof GetEphemerals get) {
-            out.vector(ephemerals(sessionId, get.prefix()), (path, to) -> to.path(path));
+            List<Path> owned = ephemerals(sessionId, get.prefix());
+            out.vector(
+                    grants.isUnrestricted()
+                            ? owned
+                            : owned.stream().filter(grants::showsCreated).toList(),
+                    (path, to) -> to.path(path));
             return ErrorCode.OK;
         }
         out.path(((Sync) request).path());
@@ -375,7 +384,7 @@ public final class NodeReads {
         return err;
     }
 
-    private ErrorCode getAcl(List<AuthId> caller, Path path, WireOutput out) {
+    private ErrorCode getAcl(List<AuthId> caller, Grants grants, Path path, WireOutput out) {
         int node = tree.find(path);
         if (node == Tree.NONE) {
             return ErrorCode.NO_NODE;
@@ -384,7 +393,7 @@ public final class NodeReads {
         if (!acls.allows(acl, Acl.READ | Acl.ADMIN, caller)) {
             return ErrorCode.NO_AUTH;
         }
-        Acl.writeList(out, acls.masked(acl, caller));
+        Acl.writeList(out, grants.masked(acls.masked(acl, caller), path));
         tree.writeStat(node, out);
         return ErrorCode.OK;
     }
@@ -421,7 +430,12 @@ public final class NodeReads {
     }
 
     private ErrorCode multiRead(
-            List<AuthId> caller, MultiRead multi, WireOutput out, ResponseReferences references, int bytesMax) {
+            List<AuthId> caller,
+            Grants grants,
+            MultiRead multi,
+            WireOutput out,
+            ResponseReferences references,
+            int bytesMax) {
         long from = length(out, references);
         List<WatchedPart> watched = new ArrayList<>();
         for (ClientRequest op : multi.ops()) {
@@ -432,9 +446,9 @@ public final class NodeReads {
             }
             int bytesLeft = (int) (bytesMax - written);
             out.int32(op.op().code()).bool(false).int32(0);
-            ErrorCode err = op instanceof GetData get
+            ErrorCode err = op instanceof GetData get && grants.allows(op)
                     ? getData(caller, get.path(), null, out, bytesLeft)
-                    : serve(op, 0, caller, out, references, bytesLeft);
+                    : serve(op, 0, caller, grants, out, references, bytesLeft);
             if (err == null) {
                 return null;
             } else if (err != ErrorCode.OK) {

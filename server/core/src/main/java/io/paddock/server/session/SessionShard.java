@@ -17,6 +17,7 @@ import io.paddock.server.replica.connection.SessionOpened;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.replica.stream.WakeFilter;
+import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.ClientLink;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
@@ -34,6 +35,7 @@ import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.EagerAclCheck;
 import io.paddock.server.session.pipeline.FullDiskConnects;
 import io.paddock.server.session.pipeline.FullDiskWrites;
+import io.paddock.server.session.pipeline.PolicyCheck;
 import io.paddock.server.session.pipeline.ReadyQueue;
 import io.paddock.server.session.pipeline.RequestDecoder;
 import io.paddock.server.session.pipeline.RequestOrder;
@@ -89,6 +91,7 @@ public final class SessionShard {
     private final RequestOrder order;
     private final RequestThrottle throttle;
     private final RequestDecoder decoder;
+    private final PolicyCheck policy;
     private final Handshakes handshakes;
     private final Heartbeats heartbeats;
     private final Scheduler scheduler;
@@ -119,11 +122,13 @@ public final class SessionShard {
         outbox = new Outbox(options.flow().memory().loopBufferBytes(), muted::allowsOutput);
         watches = new WatchTable<>(services.hashSeed());
         wakeFilter = new WakeFilter(watches);
-        events = new WatchDelivery(watches, services.acls(), outbox, services.meter(), listener);
+        ClientGrants grants = new ClientGrants(services.policy());
+        policy = new PolicyCheck(tree, grants);
+        events = new WatchDelivery(watches, services.acls(), grants, outbox, services.meter(), listener);
         clientState =
                 new ClientStateLimit(options.clientState(), watches, events.departures(), clock, listener, this::close);
         watchRequests = new WatchRequests(
-                tree, services.acls(), watches, term.start().recent(), work, clientState, options.spaceError());
+                tree, services.acls(), grants, watches, term.start().recent(), work, clientState, options.spaceError());
         cursor = new StreamCursor(term.start(), term.gate(), clock, events);
         ready = new ReadyQueue(flow);
         submissions = new Submissions(term.replica(), flow, clock, wakeFilter, lookup, options.batchesWrites());
@@ -131,12 +136,13 @@ public final class SessionShard {
         RequestOrder.Parts parts = new RequestOrder.Parts(
                 ready,
                 cursor,
-                new DeferredReads(nodes, flow, work, limits, listener),
+                new DeferredReads(nodes, grants, flow, work, limits, listener),
                 submissions,
                 new Responder(
                         tree,
                         nodes,
                         watchRequests,
+                        policy,
                         outbox,
                         work,
                         services,
@@ -170,7 +176,7 @@ public final class SessionShard {
         services.meter().received();
         return switch (connection.phase()) {
             case NEW -> {
-                if (!clientState.tryAdmit(connection)) {
+                if (!policy.admits(connection) || !clientState.tryAdmit(connection)) {
                     close(connection);
                     yield null;
                 }
@@ -219,6 +225,7 @@ public final class SessionShard {
     }
 
     private void onRequest(Request request) {
+        policy.onRequest(request);
         order.onReceived(request);
         throttle.add(request);
         if (request.type() == OpCode.AUTH || request.type() == OpCode.SASL) {
@@ -392,7 +399,9 @@ public final class SessionShard {
             term.replica().submit(List.of(report));
         }
         services.sessions().onHeartbeatsReported();
-        if (clientState.onTick()) {
+        List<Connection> excluded = policy.excluded(connections);
+        excluded.forEach(this::close);
+        if (clientState.onTick() || !excluded.isEmpty()) {
             flush();
         }
     }

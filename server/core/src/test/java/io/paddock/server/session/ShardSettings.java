@@ -10,8 +10,10 @@ import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.OutboundPressure;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
+import io.paddock.server.policy.PolicyGuard;
 import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.notify.ClientStateOptions;
@@ -34,6 +36,7 @@ public final class ShardSettings {
     private boolean localSessions;
     private boolean batchesWrites;
     private boolean eagerAclCheck;
+    private PolicyGuard policy;
     private BooleanSupplier deletesOnly = () -> false;
     private ErrorCode spaceError = ErrorCode.QUOTA_EXCEEDED;
     private Admission admission = resumes -> 0;
@@ -174,6 +177,11 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings policy(PolicyGuard value) {
+        policy = value;
+        return this;
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -201,6 +209,9 @@ public final class ShardSettings {
 
     public SessionShard shard(
             Term term, AclRules acls, Authenticator authenticator, ShardClock clock, ShardMeter meter) {
-        return new SessionShard(term, new ShardServices(acls, authenticator, clock, meter, listener, 9), options());
+        return new SessionShard(
+                term,
+                new ShardServices(acls, authenticator, clock, meter, listener, SessionListener.NONE, policy, 9),
+                options());
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.admin;
 
+import io.paddock.server.admin.policy.PolicyView;
 import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metric;
@@ -198,7 +199,9 @@ public final class FourLetterWords {
 
     private String facts(ActivityView.Totals totals) {
         Number drained = metrics.gaugeNow(Metric.SERVER_DRAINED);
+        PolicyView policy = server.policyView();
         return PeerText.directions(config, server.member())
+                + (policy == null ? "" : policy.status().line())
                 + new PeerFacts(
                                 release,
                                 admin,

@@ -1,5 +1,6 @@
 package io.paddock.server.admin;
 
+import io.paddock.server.admin.policy.PolicyView;
 import io.paddock.server.admin.sessions.SessionSource;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
@@ -74,6 +75,11 @@ public interface ServerView {
 
     /** Returns samples of the requests of the last minute. */
     ActivityView activity();
+
+    /** Returns null without an access policy. Does not wait. */
+    default PolicyView policyView() {
+        return null;
+    }
 
     /** Largest first, regardless of ACLs. The result can be a minute old, and can arrive on any thread. */
     CompletableFuture<List<SubtreeView>> largestSubtrees();

@@ -53,7 +53,7 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         firstBytes.getBytes(firstBytes.readerIndex() + Integer.BYTES, argument);
-        CompletionStage<Iterator<String>> response = loop.words().answer(command, argument);
+        CompletionStage<Iterator<String>> response = loop.words().answer(command, argument, link.peer());
         ByteBuf bytes = firstBytes;
         firstBytes = Unpooled.EMPTY_BUFFER;
         if (response == null) {

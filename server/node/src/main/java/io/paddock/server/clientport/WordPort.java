@@ -3,6 +3,7 @@ package io.paddock.server.clientport;
 import io.netty.channel.Channel;
 import io.paddock.common.protocol.AdminRequest;
 import io.paddock.server.session.pipeline.Authenticator;
+import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -12,6 +13,11 @@ public interface WordPort {
 
     /** The answer to the four bytes if they are a word, in one piece or more; null if they are none. A piece is quickly made. Pieces that are {@link AutoCloseable} are closed with the connection. */
     CompletionStage<Iterator<String>> answer(int word, byte[] behind);
+
+    /** The same, limited to what this client may see. */
+    default CompletionStage<Iterator<String>> answer(int word, byte[] behind, InetSocketAddress client) {
+        return answer(word, behind);
+    }
 
     /** Bytes that the word wants to see behind it; 0 for most. */
     int argumentBytes(int word);

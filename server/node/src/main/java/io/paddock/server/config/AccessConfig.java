@@ -4,6 +4,7 @@ import io.paddock.server.access.AuthOptions;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Settings;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -18,13 +19,15 @@ import java.util.SortedMap;
  * @param trustForwardedFor the AdminServer takes the client address from {@code X-Forwarded-For}
  * @param providers classes of further schemes, and the options of custom providers, by the suffix of their key
  * @param providerTimeoutMs how long a client waits for a custom provider
+ * @param policyFile null without an access policy
  */
 public record AccessConfig(
         AuthOptions options,
         boolean eagerAclCheck,
         boolean trustForwardedFor,
         SortedMap<String, String> providers,
-        int providerTimeoutMs) {
+        int providerTimeoutMs,
+        Path policyFile) {
 
     private static final String PROVIDERS = "org.apache.zookeeper.server.auth.";
     private static final String SASL_PROVIDER = PROVIDERS + "SASLAuthenticationProvider";
@@ -60,12 +63,25 @@ public record AccessConfig(
                 settings.flag(Keys.EAGER_ACL),
                 settings.flag(Keys.FORWARDED_FOR),
                 providers,
-                providerTimeoutMs(settings));
+                providerTimeoutMs(settings),
+                policyFile(settings));
     }
 
     /** A client must authenticate with one of these before its first request. Empty if authentication is optional. */
     public List<String> requiredSchemes() {
         return options.enforcedSchemes();
+    }
+
+    /** An empty value usually comes from a template with an unset variable, and must not open the server. */
+    private static Path policyFile(Settings settings) {
+        Path file = settings.directory(Keys.ACCESS_POLICY);
+        if (file == null && settings.isSet(Keys.ACCESS_POLICY)) {
+            settings.refuse(
+                    settings.find(Keys.ACCESS_POLICY),
+                    "The value is empty",
+                    "the path of a policy file, or no such line");
+        }
+        return file;
     }
 
     private static int providerTimeoutMs(Settings settings) {

@@ -444,6 +444,16 @@ public enum Metric {
      * provider</a> threw, was too slow or returned an invalid ID. Paddock only.
      */
     AUTH_PROVIDER_ERRORS(Kind.GAUGE),
+    /** 1 if the access policy is enforced, and 0 in audit mode. This and the next four exist only with {@code accessPolicyFile}. Paddock only. */
+    ACCESS_POLICY_ENFORCED(Kind.ROLE_GAUGE),
+    /** 1 while the policy file cannot be loaded and the server keeps the previous policy. Paddock only. */
+    ACCESS_POLICY_RELOAD_FAILED(Kind.ROLE_GAUGE),
+    /** Operations and commands since the start that the policy refused, or would refuse in audit mode. Paddock only. */
+    ACCESS_POLICY_REQUESTS_REFUSED(Kind.ROLE_GAUGE),
+    /** Watch events since the start that the policy withheld, or would withhold. Paddock only. */
+    ACCESS_POLICY_EVENTS_WITHHELD(Kind.ROLE_GAUGE),
+    /** Connections since the start from outside the policy's networks. Paddock only. */
+    ACCESS_POLICY_CONNECTIONS_REFUSED(Kind.ROLE_GAUGE),
 
     // ### Process metrics
 

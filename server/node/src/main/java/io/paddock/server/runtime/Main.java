@@ -11,6 +11,7 @@ import io.paddock.server.config.ExitCode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.policy.InvalidPolicy;
 import io.paddock.server.runtime.logging.JsonLog;
 import io.paddock.server.runtime.logging.LogFormat;
 import io.paddock.server.runtime.logging.LogQueues;
@@ -198,6 +199,10 @@ public final class Main {
         } catch (UnavailableScheme | UnusableLogin e) {
             LOG.error("{}", e.getMessage());
             complain(USAGE);
+            return ExitCode.INVALID_INVOCATION;
+        } catch (InvalidPolicy e) {
+            LOG.error("{}", e.getMessage());
+            complain("Invalid config, exiting abnormally");
             return ExitCode.INVALID_INVOCATION;
         } catch (UnusableDirectory e) {
             LOG.error("{}", e.getMessage());

@@ -29,6 +29,7 @@ import io.paddock.server.runtime.monitoring.ServerHealth;
 import io.paddock.server.runtime.monitoring.SpaceLog;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.runtime.settings.CoreSettings;
+import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
@@ -63,6 +64,7 @@ public final class PaddockServer {
 
     // What there is of it, in the order in which it comes when the server starts.
     private Access access;
+    private ServerPolicy policy;
     private ServerTls tls;
     private Database database;
     private PeerLoop peerLoop;
@@ -128,6 +130,8 @@ public final class PaddockServer {
         if (!access.missingSchemes().isEmpty()) {
             throw new UnavailableScheme(access.missingSchemes().get(0));
         }
+        policy = new ServerPolicy(config, access.rules());
+        policy.start(metrics, cause -> fail("paddock-access-policy", cause));
         tls = new ServerTls(config, metrics);
         database = new Database(config, machine.disk(), metrics);
         RecoveredState recovered = database.load();
@@ -143,7 +147,7 @@ public final class PaddockServer {
         journal = new SessionJournal(config, machine, replicaThread, tickIntervalMs, metrics);
         journal.start();
         clients = new ClientService(
-                config, memory, access, tls, replicaThread, gate, journal, metrics, machine, this::fail);
+                config, memory, access, policy, tls, replicaThread, gate, journal, metrics, machine, this::fail);
         parts = new ServerParts(
                 config, memory, machine, tls, replicaThread, peerLoop, database, clients, journal, metrics, this::fail);
         LargestSubtrees subtrees = new LargestSubtrees(replicaThread, memory);
@@ -225,6 +229,9 @@ public final class PaddockServer {
 
     /** Whatever there is of it. */
     private void endParts() throws InterruptedException {
+        if (policy != null) {
+            policy.close();
+        }
         if (tls != null) {
             tls.close();
         }

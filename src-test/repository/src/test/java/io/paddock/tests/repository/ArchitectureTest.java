@@ -58,10 +58,11 @@ class ArchitectureTest {
             txn      -> tree space
             zab      -> ensemble txn space
             watch    ->
-            read     -> tree
+            read     -> tree policy
             access   -> tree
+            policy   -> access
             replica  -> ensemble election zab txn tree space watch read
-            session  -> flow txn tree watch read replica
+            session  -> policy flow txn tree watch read replica
             serving  -> zab tree replica session
             """;
 
@@ -74,7 +75,7 @@ class ArchitectureTest {
             clientport -> flow replica session serving access auth tls buffers config metrics
             peerport   -> space zab election ensemble storage auth tls buffers config metrics
             journal    -> session
-            admin      -> journal storage tree space export ensemble zab replica tls config metrics
+            admin      -> access policy journal storage tree space export ensemble zab replica tls config metrics
             export     -> tree
             """;
 

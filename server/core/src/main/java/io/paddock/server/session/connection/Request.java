@@ -4,6 +4,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.server.policy.Subject;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.replica.stream.Answer;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class Request {
     private Decision decision;
     private Answer answer;
     private DeferredRead deferred;
+    private Subject subject;
 
     public Request(
             Connection connection,
@@ -102,6 +104,24 @@ public final class Request {
     public void markAsWrite() {
         write = true;
         last = type == OpCode.CLOSE_SESSION;
+    }
+
+    /** The access policy forbids this write. It is ordered like a read, because its response may depend on the tree. */
+    public void markAsRefusedWrite() {
+        write = false;
+    }
+
+    public boolean isRefusedWrite() {
+        return subject != null && !write && decision == null && type.kind() == OpCode.Kind.WRITE;
+    }
+
+    /** The client under the access policy when the request arrived; null if no policy has checked the request. */
+    public Subject subject() {
+        return subject;
+    }
+
+    public void setSubject(Subject client) {
+        subject = client;
     }
 
     public boolean isWrite() {

@@ -6,6 +6,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.replica.stream.RecentChanges;
 import io.paddock.server.session.connection.Replies;
 import io.paddock.server.tree.AclRules;
@@ -25,6 +26,7 @@ final class MissedEvents {
 
     private final List<AuthId> identities;
     private final AclRules acls;
+    private final Grants grants;
     private final WireOutput out;
     private final Set<Path> persistent;
     private final Set<Path> recursive;
@@ -32,9 +34,10 @@ final class MissedEvents {
     private final Set<Path> told = new HashSet<>();
     private final Set<Path> toldOfChildren = new HashSet<>();
 
-    MissedEvents(List<AuthId> identities, SetWatches set, AclRules acls, WireOutput out) {
+    MissedEvents(List<AuthId> identities, SetWatches set, AclRules acls, Grants grants, WireOutput out) {
         this.identities = identities;
         this.acls = acls;
+        this.grants = grants;
         this.out = out;
         this.persistent = new HashSet<>(set.persistent());
         this.recursive = new HashSet<>(set.recursive());
@@ -47,7 +50,9 @@ final class MissedEvents {
     }
 
     private void tell(Change change) {
-        if ((persistent.contains(change.path()) || isBelow(change.path())) && mayKnow(change.acl())) {
+        if ((persistent.contains(change.path()) || isBelow(change.path()))
+                && mayKnow(change.acl())
+                && grants.allowsEvent(change.type(), change.path())) {
             Replies.event(out, change.type(), change.path(), change.zxid());
             told.add(change.path());
             if (change.type() == WatchEventType.NODE_DELETED) {
@@ -55,7 +60,10 @@ final class MissedEvents {
                 toldOfChildren.add(change.path());
             }
         }
-        if (change.parent() != null && persistent.contains(change.parent()) && mayKnow(change.parentAcl())) {
+        if (change.parent() != null
+                && persistent.contains(change.parent())
+                && mayKnow(change.parentAcl())
+                && grants.allowsEvent(WatchEventType.NODE_CHILDREN_CHANGED, change.parent())) {
             Replies.event(out, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.zxid());
             toldOfChildren.add(change.parent());
         }

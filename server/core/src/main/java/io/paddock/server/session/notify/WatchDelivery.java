@@ -4,6 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
 import io.paddock.server.session.connection.LimitListener;
@@ -27,6 +28,7 @@ public final class WatchDelivery {
     private final WatchTable<Connection> watches;
     private final Departures departures;
     private final AclRules acls;
+    private final ClientGrants grants;
     private final Outbox outbox;
     private final ShardMeter meter;
     private final LimitListener listener;
@@ -41,10 +43,16 @@ public final class WatchDelivery {
     private Map<Connection, Long> bytesByWatcher;
 
     public WatchDelivery(
-            WatchTable<Connection> watches, AclRules acls, Outbox outbox, ShardMeter meter, LimitListener listener) {
+            WatchTable<Connection> watches,
+            AclRules acls,
+            ClientGrants grants,
+            Outbox outbox,
+            ShardMeter meter,
+            LimitListener listener) {
         this.watches = watches;
         this.departures = new Departures(watches);
         this.acls = acls;
+        this.grants = grants;
         this.outbox = outbox;
         this.meter = meter;
         this.listener = listener;
@@ -71,7 +79,7 @@ public final class WatchDelivery {
             if (frame.size() == 0) {
                 Replies.event(frame, type, path, zxid);
             }
-            send(watcher, acl);
+            send(watcher, type, path, acl);
         });
         if (watchers > 0) {
             bytes += (long) watchers * frame.size();
@@ -80,11 +88,11 @@ public final class WatchDelivery {
         }
     }
 
-    private void send(Connection watcher, List<Acl> acl) {
+    private void send(Connection watcher, WatchEventType type, Path path, List<Acl> acl) {
         if (watcher.isDisconnected()) {
             return;
         }
-        if (acls.allows(acl, Acl.READ, watcher.identities())) {
+        if (acls.allows(acl, Acl.READ, watcher.identities()) && grants.checkEvent(watcher, type, path)) {
             outbox.of(watcher).buffer().raw(frame.array(), 0, frame.size());
             watcher.stats().sent();
             meter.notified(frame.size());

@@ -14,8 +14,10 @@ import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.read.NodeReads;
 import io.paddock.server.replica.stream.RecentChanges;
+import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Replies;
 import io.paddock.server.session.connection.Request;
@@ -35,12 +37,14 @@ public final class WatchRequests {
 
     private final Tree tree;
     private final AclRules acls;
+    private final ClientGrants clients;
     private final WatchTable<Connection> watches;
     private final RecentChanges recent;
     private final WorkBudget work;
     private final ClientStateLimit limit;
     private final ErrorCode refusal;
     private final Map<Connection, WithheldEvents> withheld = new HashMap<>();
+    private final Map<Connection, ParkedWatches> parked = new HashMap<>();
 
     /** The setWatches requests that are known to have missed many events. The check is expensive, and repeats while a request waits. */
     private final Map<Connection, SetWatches> missedMany = new HashMap<>();
@@ -48,6 +52,7 @@ public final class WatchRequests {
     public WatchRequests(
             Tree tree,
             AclRules acls,
+            ClientGrants clients,
             WatchTable<Connection> watches,
             RecentChanges recent,
             WorkBudget work,
@@ -55,6 +60,7 @@ public final class WatchRequests {
             ErrorCode refusal) {
         this.tree = tree;
         this.acls = acls;
+        this.clients = clients;
         this.watches = watches;
         this.recent = recent;
         this.work = work;
@@ -155,14 +161,16 @@ public final class WatchRequests {
         Connection connection = request.connection();
         missedMany.remove(connection);
         boolean complete = canReplay(set);
-        MissedEvents replayed = new MissedEvents(request.identities(), set, acls, out);
+        Grants grants = clients.of(request);
+        MissedEvents replayed = new MissedEvents(request.identities(), set, acls, grants, out);
         if (complete) {
             work.addSteps(replayed.tell(recent, set.changesSince()));
         }
         work.addSteps(
                 (long) set.data().size() + set.exist().size() + set.child().size());
         work.addSteps((long) set.persistent().size() + set.recursive().size());
-        for (Path path : set.data()) {
+        SetWatches granted = grants.isUnrestricted() ? set : parkUngranted(connection, set, grants);
+        for (Path path : granted.data()) {
             int node = tree.find(path);
             if (replayed.tellOf(path)) {
                 continue;
@@ -175,7 +183,7 @@ public final class WatchRequests {
                 watches.add(path, connection, WatchKind.DATA);
             }
         }
-        for (Path path : set.exist()) {
+        for (Path path : granted.exist()) {
             int node = tree.find(path);
             if (replayed.tellOf(path)) {
                 continue;
@@ -186,7 +194,7 @@ public final class WatchRequests {
                 sendOrWithhold(request, node, WatchEventType.NODE_CREATED, path, out);
             }
         }
-        for (Path path : set.child()) {
+        for (Path path : granted.child()) {
             int node = tree.find(path);
             if (replayed.tellOfChildren(path)) {
                 continue;
@@ -204,10 +212,37 @@ public final class WatchRequests {
         return complete;
     }
 
-    /** Writes the withheld events that the client may read after this successful authentication. Needs no tree. */
+    /** Returns the other one-time watches. */
+    private SetWatches parkUngranted(Connection connection, SetWatches set, Grants grants) {
+        SetWatches ungranted = ParkedWatches.select(set, grants, false);
+        if (ungranted.data().isEmpty()
+                && ungranted.exist().isEmpty()
+                && ungranted.child().isEmpty()) {
+            return set;
+        }
+        limit.charge(
+                connection,
+                parked.computeIfAbsent(connection, first -> new ParkedWatches(grants))
+                        .add(ungranted));
+        return ParkedWatches.select(set, grants, true);
+    }
+
+    /** Restores the parked watches again if an authentication or a reload has changed the grants. Requires the tree lock if there is a policy. */
+    public void resumeParked(Request request, WireOutput out) {
+        ParkedWatches waiting = parked.isEmpty() ? null : parked.get(request.connection());
+        if (waiting != null && !waiting.wereParkedUnder(clients.of(request))) {
+            parked.remove(request.connection());
+            limit.charge(request.connection(), -waiting.heapBytes());
+            waiting.requests().forEach(set -> restore(request, set, out));
+        }
+    }
+
+    /** Writes the withheld events that the client may read after this successful authentication. Needs the tree only for parked watches. */
     public void onAuthenticated(Request authentication, WireOutput out) {
+        resumeParked(authentication, out);
         WithheldEvents events = withheld.get(authentication.connection());
-        if (events != null && !events.tell(authentication.identities(), acls, NO_ZXID, out)) {
+        if (events != null
+                && !events.tell(authentication.identities(), acls, clients.of(authentication), NO_ZXID, out)) {
             withheld.remove(authentication.connection());
             limit.charge(authentication.connection(), -events.heapBytes());
         }
@@ -215,6 +250,7 @@ public final class WatchRequests {
 
     public void onDisconnected(Connection connection) {
         withheld.remove(connection);
+        parked.remove(connection);
         missedMany.remove(connection);
     }
 

@@ -5,6 +5,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.session.connection.Replies;
 import io.paddock.server.tree.AclRules;
 import java.util.ArrayList;
@@ -46,10 +47,10 @@ final class WithheldEvents {
     }
 
     /** Writes those that these identities may read. False if none are kept any more. */
-    boolean tell(List<AuthId> identities, AclRules acls, long zxid, WireOutput out) {
+    boolean tell(List<AuthId> identities, AclRules acls, Grants grants, long zxid, WireOutput out) {
         List<Event> left = new ArrayList<>();
         for (Event event : events) {
-            if (acls.allows(event.acl(), Acl.READ, identities)) {
+            if (acls.allows(event.acl(), Acl.READ, identities) && grants.allowsEvent(event.type(), event.path())) {
                 Replies.event(out, event.type(), event.path(), zxid);
             } else {
                 left.add(event);

@@ -14,6 +14,7 @@ import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.WorkBudget;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.read.NodeReads;
+import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.Request;
@@ -45,6 +46,7 @@ public final class DeferredReads {
     private static final int STEP_BYTES = 32;
 
     private final NodeReads nodes;
+    private final ClientGrants grants;
     private final FlowControl flow;
     private final WorkBudget work;
     private final SharedPool spareBytes;
@@ -55,8 +57,14 @@ public final class DeferredReads {
     private long loopBytes;
 
     public DeferredReads(
-            NodeReads nodes, FlowControl flow, WorkBudget work, ResponseLimits limits, LimitListener listener) {
+            NodeReads nodes,
+            ClientGrants grants,
+            FlowControl flow,
+            WorkBudget work,
+            ResponseLimits limits,
+            LimitListener listener) {
         this.nodes = nodes;
+        this.grants = grants;
         this.flow = flow;
         this.work = work;
         this.spareBytes = limits.spareDeferredBytes();
@@ -94,7 +102,11 @@ public final class DeferredReads {
             return false;
         }
         DeferredRead deferred = new DeferredRead(
-                needsNoTree(read) ? null : read.body(), connection.sessionId(), read.identities(), bytes);
+                needsNoTree(read) ? null : read.body(),
+                connection.sessionId(),
+                read.identities(),
+                bytes,
+                grants.of(read));
         if (fits) {
             loopBytes += ifLarge(bytes);
         } else {
@@ -126,8 +138,10 @@ public final class DeferredReads {
         return loan == bytes;
     }
 
-    private static boolean needsNoTree(Request read) {
-        if (read.decision() != null) {
+    private boolean needsNoTree(Request read) {
+        if (read.type() == OpCode.AUTH && grants.guard() != null) {
+            return false; // It may resume parked watches.
+        } else if (read.decision() != null) {
             return !read.isLast() && read.type() != OpCode.SASL; // Such a response has no body.
         }
         ClientRequest body = read.body();

@@ -15,6 +15,7 @@ import io.paddock.common.protocol.WhoAmI;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.read.NodeReads;
 import io.paddock.server.replica.stream.Answer;
@@ -50,6 +51,7 @@ public final class Responder {
     private final TreeView tree;
     private final NodeReads nodes;
     private final WatchRequests watches;
+    private final PolicyCheck policy;
     private final WriteReports writeReports;
     private final Authenticator authenticator;
     private final Outbox outbox;
@@ -64,6 +66,7 @@ public final class Responder {
             Tree tree,
             NodeReads nodes,
             WatchRequests watches,
+            PolicyCheck policy,
             Outbox outbox,
             WorkBudget work,
             ShardServices services,
@@ -73,6 +76,7 @@ public final class Responder {
         this.tree = tree;
         this.nodes = nodes;
         this.watches = watches;
+        this.policy = policy;
         this.outbox = outbox;
         this.work = work;
         this.authenticator = services.authenticator();
@@ -88,6 +92,7 @@ public final class Responder {
         this.nodes = live.nodes.on(image);
         this.writeReports = live.writeReports;
         this.watches = live.watches;
+        this.policy = live.policy;
         this.outbox = live.outbox;
         this.work = live.work;
         this.authenticator = live.authenticator;
@@ -113,6 +118,7 @@ public final class Responder {
         int start = out.size();
         Replies.toWrite(
                 out, write.connection(), write.xid(), write.type(), write.body(), answer.zxid(), answer.outcome());
+        policy.onAnswered(write, answer.outcome());
         if (answer.outcome().err() == 0) {
             frameLimit.onWritten(write);
         }
@@ -128,6 +134,9 @@ public final class Responder {
     /** Responds to a read or a decided request. Requires the tree lock. */
     Result read(Request read, FlowControl flow) {
         Output output = outbox.of(read.connection());
+        if (read.decision() == null) {
+            watches.resumeParked(read, output.buffer());
+        }
         if (read.decision() == null
                 && read.body() instanceof SetWatches set
                 && !watches.allowsRestore(read.connection(), set)) {
@@ -264,12 +273,16 @@ public final class Responder {
             return ErrorCode.OK;
         } else if (request.decision() != null) {
             return request.decision().err();
+        } else if (request.isRefusedWrite()) {
+            return policy.refuse(request, out);
         } else if (NodeReads.serves(body)) {
             long sessionId = request.connection().sessionId();
             if (body instanceof GetEphemerals) {
                 work.addSteps(nodes.steps(body, sessionId)); // The response may show none of the visited znodes.
             }
-            ErrorCode err = nodes.serve(body, sessionId, request.identities(), out, output.references(), bytesMax);
+            Grants grants = policy.grantsOf(request);
+            ErrorCode err =
+                    nodes.serve(body, sessionId, request.identities(), grants, out, output.references(), bytesMax);
             work.addSteps(nodes.takeSteps());
             if (body instanceof MultiRead && err == ErrorCode.OK) {
                 return watches.watchAfter(request, nodes.takeWatchedParts());
@@ -278,7 +291,7 @@ public final class Responder {
             }
             return err;
         } else if (body instanceof GetWriteResult write) {
-            writeReports.respond(request.connection(), write, out);
+            writeReports.respond(request.connection(), policy.grantsOf(request), write, out);
             return ErrorCode.OK;
         } else if (body instanceof WhoAmI) {
             List<AuthId> shown = request.identities().stream()

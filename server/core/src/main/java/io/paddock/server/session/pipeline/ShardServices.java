@@ -1,5 +1,6 @@
 package io.paddock.server.session.pipeline;
 
+import io.paddock.server.policy.PolicyGuard;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
@@ -9,6 +10,7 @@ import io.paddock.server.tree.AclRules;
 /**
  * What the server provides to the shards of one event loop.
  *
+ * @param policy null without an access policy
  * @param hashSeed keeps clients from choosing paths that collide in the watch table
  */
 public record ShardServices(
@@ -18,9 +20,10 @@ public record ShardServices(
         ShardMeter meter,
         LimitListener listener,
         SessionListener sessions,
+        PolicyGuard policy,
         long hashSeed) {
 
-    /** For a server without a session journal. */
+    /** For a server without a session journal or an access policy. */
     public ShardServices(
             AclRules acls,
             Authenticator authenticator,
@@ -28,6 +31,6 @@ public record ShardServices(
             ShardMeter meter,
             LimitListener listener,
             long hashSeed) {
-        this(acls, authenticator, clock, meter, listener, SessionListener.NONE, hashSeed);
+        this(acls, authenticator, clock, meter, listener, SessionListener.NONE, null, hashSeed);
     }
 }

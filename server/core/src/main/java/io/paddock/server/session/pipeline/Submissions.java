@@ -50,7 +50,12 @@ public final class Submissions {
         Connection connection = write.connection();
         ClientWrite origin = new ClientWrite(loop, write, write.frameBytes(), readsBefore, lookup);
         WriteRequest request = new WriteRequest(
-                origin, connection.sessionId(), write.xid(), write.type(), write.body(), write.identities());
+                origin,
+                connection.sessionId(),
+                write.xid(),
+                write.type(),
+                PolicyCheck.bodyToSubmit(write),
+                write.identities());
         batch.add(new Submission.Write(request, connection.id()));
         flow.onWriteSubmitted();
     }

@@ -3,6 +3,7 @@ package io.paddock.server.session.pipeline;
 import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.WriteStatus;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.read.NodeReads;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Replies;
@@ -21,8 +22,11 @@ record WriteReports(Tree tree, WriteResults results) {
                 && report(request.connection(), write).bytes() > NodeReads.LARGE_BYTES;
     }
 
-    void respond(Connection connection, GetWriteResult write, WireOutput out) {
+    void respond(Connection connection, Grants grants, GetWriteResult write, WireOutput out) {
         WriteResults.Report report = report(connection, write);
+        if (report.outcome() != null && !mayShow(report.outcome(), grants)) {
+            report = WriteResults.Report.UNKNOWN;
+        }
         out.int32(report.status().code());
         if (report.status() == WriteStatus.EXECUTED) {
             Outcome outcome = PlainCreates.withStats(KeeperOutcomes.ofType(write.type(), report.outcome()));
@@ -31,6 +35,12 @@ record WriteReports(Tree tree, WriteResults results) {
         } else {
             out.buffer(null);
         }
+    }
+
+    private static boolean mayShow(Outcome outcome, Grants grants) {
+        return outcome.parts() != null
+                ? outcome.parts().stream().allMatch(part -> mayShow(part, grants))
+                : outcome.path() == null || grants.showsCreated(outcome.path());
     }
 
     /** Without a marker, the write may still be on its way. And the results of a session are dropped when it ends. */

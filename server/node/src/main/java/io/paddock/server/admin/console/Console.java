@@ -89,7 +89,7 @@ public final class Console implements WebPages {
         this.importBytesMax = config.limits().recordBytesMax() - REQUEST_HEADER_BYTES;
         this.access = config.access();
         this.gate = new Gate(browsers);
-        this.tree = new TreeAccess(data, access.requiredSchemes());
+        this.tree = new TreeAccess(data, permissions, access.requiredSchemes());
         this.visits = new Visits(door, System::nanoTime);
         OtherMembers others = new OtherMembers(config, server, tls);
         this.server = new ServerFields(config, metrics, server, others);
@@ -160,6 +160,9 @@ public final class Console implements WebPages {
             tree.checkLogin(sender, visit);
         } else if (!STATUS_REQUESTS.contains(question)) {
             tree.check(sender, visit);
+        }
+        if (question.equals("activity") || question.equals("session")) {
+            tree.checkListing(sender, visit);
         }
         boolean writes = request.method().equals(HttpMethod.POST);
         if (!writes && !request.method().equals(HttpMethod.GET)) {

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.console;
 
 import io.paddock.common.AuthId;
+import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
@@ -27,4 +28,7 @@ public interface Permissions {
      * @param credential {@code user:password} of a digest login, or null
      */
     boolean hasAll(List<AuthId> identities, byte[] credential);
+
+    /** Whether the access policy lets the user see the paths of all clients. This method does not wait. */
+    boolean mayListPaths(InetSocketAddress from, List<AuthId> identities, byte[] credential);
 }

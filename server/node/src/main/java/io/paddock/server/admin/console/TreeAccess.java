@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param requiredSchemes a client must authenticate with one of these; empty if authentication is optional
  */
-record TreeAccess(DataAccess data, List<String> requiredSchemes) {
+record TreeAccess(DataAccess data, Permissions permissions, List<String> requiredSchemes) {
 
     private static final List<String> PROXY_HEADERS = List.of("forwarded", "x-forwarded-for", "x-real-ip", "via");
 
@@ -56,6 +56,17 @@ record TreeAccess(DataAccess data, List<String> requiredSchemes) {
         checkLogin(sender, visit);
         if (!isSatisfiedBy(schemes(visit))) {
             throw new Refusal(HttpResponseStatus.FORBIDDEN, "NO_AUTH", "This server requires authentication. Log in.");
+        }
+    }
+
+    /** Throws a {@link Refusal} unless the access policy lets this page see the paths of other clients. The visit may be null. */
+    void checkListing(Sender sender, Visit visit) {
+        Credentials own = visit == null ? new Credentials(sender.address(), null, List.of()) : visit.credentials();
+        if (!permissions.mayListPaths(sender.address(), own.withAddress(), visit == null ? null : visit.password())) {
+            throw new Refusal(
+                    HttpResponseStatus.FORBIDDEN,
+                    "PRIVILEGED",
+                    "The access policy shows other clients' paths only to a user who may read /.");
         }
     }
 

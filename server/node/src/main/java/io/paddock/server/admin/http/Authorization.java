@@ -102,9 +102,14 @@ public final class Authorization {
         Sender client = sender.behindProxy(headers, config.access());
         Judgement judgement = onClientPort ? Judgement.ALLOWED : data.admit(null, null, client);
         if (judgement == Judgement.SCHEME_REQUIRED && isWhitelisted(command)) {
-            return null;
+            judgement = Judgement.ALLOWED;
         } else if (judgement == Judgement.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             judgement = withCredentials(data::admit, headers, client);
+        }
+        if (judgement == Judgement.ALLOWED && config.access().policyFile() != null && !onClientPort) {
+            judgement = headers.contains(HttpHeaderNames.AUTHORIZATION)
+                    ? withCredentials(data::judgeListing, headers, client)
+                    : data.judgeListing(null, null, client);
         }
         return refusal(name, judgement);
     }
@@ -131,6 +136,11 @@ public final class Authorization {
         return switch (judgement) {
             case ALLOWED -> null;
             case NOT_AUTHORIZED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
+            case NOT_GRANTED ->
+                TextAnswer.failure(
+                        HttpResponseStatus.FORBIDDEN,
+                        name,
+                        "Not authorized by the access policy. Use an address in its networks, and the super user or a grant on /");
             case ACL_UNKNOWN ->
                 TextAnswer.failure(
                         HttpResponseStatus.SERVICE_UNAVAILABLE,

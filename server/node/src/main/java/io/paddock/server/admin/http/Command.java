@@ -37,6 +37,7 @@ enum Command {
     /** Not one of ZooKeeper's, and not among those that are listed: programs compare that list. */
     ACTIVITY("top"),
     // ZooKeeper 3.9 does not have these either.
+    ACCESS,
     DRAIN,
     HISTORY,
     HISTORY_EXPORT,
@@ -98,7 +99,7 @@ enum Command {
 
     /** Whether it links sessions to identities, which needs the authorization of a snapshot. */
     boolean showsIdentities() {
-        return this == SESSION_JOURNAL || this == SESSIONS;
+        return this == SESSION_JOURNAL || this == SESSIONS || this == ACCESS;
     }
 
     /** Whether the response contains paths of znodes. */

@@ -5,6 +5,7 @@ import io.paddock.server.admin.EnvironmentText;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
+import io.paddock.server.admin.policy.AccessCommand;
 import io.paddock.server.admin.sessions.SessionCommands;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
@@ -46,6 +47,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
     Map<String, Object> run(Command command, Map<String, List<String>> parameters) {
         Map<String, Object> fields = new LinkedHashMap<>();
         switch (command) {
+            case ACCESS -> fields.putAll(AccessCommand.run(server.policyView(), parameters));
             case ACTIVITY -> fields.putAll(ActivityFields.of(server.activity(), parameters));
             case CONFIGURATION -> fields.putAll(configuration());
             case CONNECTION_STAT_RESET -> server.resetConnections();

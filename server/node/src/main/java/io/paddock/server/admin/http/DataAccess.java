@@ -15,6 +15,8 @@ public interface DataAccess {
         ALLOWED,
         NOT_AUTHENTICATED,
         NOT_AUTHORIZED,
+        /** The access policy refuses the sender. */
+        NOT_GRANTED,
         /** The server does not have the ensemble's tree, and the sender is not the super user. */
         ACL_UNKNOWN,
         /** The client port would refuse the sender's connection, for lack of a trusted certificate. */
@@ -50,6 +52,9 @@ public interface DataAccess {
      * @param scheme null if the sender gave no credentials
      */
     Judgement admit(String scheme, byte[] credential, Sender sender);
+
+    /** Decides whether the access policy lets the sender see the paths of all clients. The scheme may be null. */
+    Judgement judgeListing(String scheme, byte[] credential, Sender sender);
 
     /** Returns the identities that a client port would give the sender for its certificate; empty if there are none. */
     List<AuthId> certificateIdentities(Sender sender);

@@ -19,6 +19,7 @@ import io.paddock.server.runtime.journal.SessionJournal;
 import io.paddock.server.runtime.machine.Machine;
 import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.runtime.settings.Access;
+import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
@@ -60,6 +61,7 @@ public final class ClientService {
     private final ClientPortOptions options;
     private final ClientLimits limits;
     private final Access access;
+    private final ServerPolicy policy;
     private final SessionJournal journal;
     private final ServerClock clock;
     private final long hashSeed = new Random().nextLong();
@@ -78,6 +80,7 @@ public final class ClientService {
             ServerConfig config,
             MemoryBudget memory,
             Access access,
+            ServerPolicy policy,
             ServerTls tls,
             ReplicaThread replicaThread,
             TreeGate gate,
@@ -97,6 +100,7 @@ public final class ClientService {
         warnIfRequestsMayNotFit(memory);
         limits.register(metrics);
         this.access = access;
+        this.policy = policy;
         this.journal = journal;
         this.clock = machine.clock();
         this.logins = access.logins();
@@ -138,8 +142,18 @@ public final class ClientService {
                 access.providers(),
                 ClientPort.touchIntervalMs(
                         config.sessions().tickMs(), config.sessions().timeoutMsMin()),
-                wires,
+                wires.andThen(this::closeIfOutsideNetworks),
                 cause -> onFailure.failed("paddock-client-io", cause));
+    }
+
+    private void closeIfOutsideNetworks(Channel accepted) {
+        if (!policy.admits((InetSocketAddress) accepted.remoteAddress())) {
+            var unused = accepted.close();
+        }
+    }
+
+    public ServerPolicy policy() {
+        return policy;
     }
 
     public ServingPeriods periods() {
@@ -164,6 +178,7 @@ public final class ClientService {
                                 meter,
                                 reports,
                                 journal.newShardListener(),
+                                policy.guardOf(meter),
                                 hashSeed),
                         ofShards.get());
             });

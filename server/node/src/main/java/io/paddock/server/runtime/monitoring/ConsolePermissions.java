@@ -5,8 +5,10 @@ import io.paddock.common.AuthId;
 import io.paddock.server.access.Identities;
 import io.paddock.server.admin.console.Permissions;
 import io.paddock.server.admin.http.DataAccess.Judgement;
+import io.paddock.server.policy.Action;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.session.pipeline.Authenticator;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,9 +35,11 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
         Set<String> own = verdict.identities().stream().map(AuthId::id).collect(Collectors.toSet());
         String first = verdict.identities().get(0).id();
         String user = first.substring(0, first.indexOf(':') + 1);
-        Stream<String> inAcls = state.replica(replica -> replica.tree().distinctAcls())
-                .flatMap(List::stream)
-                .map(Acl::id)
+        Stream<String> inAcls = Stream.concat(
+                        state.policy().grantees(),
+                        state.replica(replica -> replica.tree().distinctAcls())
+                                .flatMap(List::stream)
+                                .map(Acl::id))
                 .filter(identity -> DIGEST.equals(identity.scheme()))
                 .map(AuthId::id);
         // A tool that copies a masked ACL writes the hash "x", which no password has.
@@ -51,11 +55,19 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
 
     @Override
     public boolean hasAll(List<AuthId> identities, byte[] credential) {
-        List<AuthId> who = credential == null
+        return WholeData.judgeByRoot(access, state, with(identities, credential)) == Judgement.ALLOWED;
+    }
+
+    @Override
+    public boolean mayListPaths(InetSocketAddress from, List<AuthId> identities, byte[] credential) {
+        return state.policy().admits(from) && state.policy().allows(Action.LIST_PATHS, with(identities, credential));
+    }
+
+    private List<AuthId> with(List<AuthId> identities, byte[] credential) {
+        return credential == null
                 ? identities
                 : access.authenticator()
                         .authenticate(DIGEST, credential, identities)
                         .identities();
-        return WholeData.judgeByRoot(access, state, who) == Judgement.ALLOWED;
     }
 }

@@ -73,8 +73,8 @@ public final class Monitoring {
                 config, state, server.machine().disk(), server.memory().historyBytes());
         Commands commands = new Commands(config, metrics, answers, state);
         this.clientPortCommands = new ClientPortCommands(commands, data, history, maintenance, browsers);
-        this.words =
-                new WordThread(answers, new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
+        this.words = new WordThread(
+                clients.policy(), answers, new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
         answers.announceAdminRequests(
                 () -> clients.secureAddress() == null && config.tls().clientUnification()
                         ? clients.address()

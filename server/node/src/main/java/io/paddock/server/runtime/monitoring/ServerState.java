@@ -6,6 +6,7 @@ import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.MemberView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
+import io.paddock.server.admin.policy.PolicyView;
 import io.paddock.server.admin.sessions.SessionSource;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.config.Tunable;
@@ -16,6 +17,7 @@ import io.paddock.server.replica.ReplicaStatus;
 import io.paddock.server.replica.leader.Sequencer;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
+import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.ConnectionStats;
@@ -367,6 +369,16 @@ final class ServerState implements ServerView {
     @Override
     public SessionSource sessionSource() {
         return new SessionQueries(server, this);
+    }
+
+    ServerPolicy policy() {
+        return server.clients().policy();
+    }
+
+    @Override
+    public PolicyView policyView() {
+        return policy().view(() -> join(
+                server.clients().port().ask(shard -> shard.services().policy().report())));
     }
 
     @Override

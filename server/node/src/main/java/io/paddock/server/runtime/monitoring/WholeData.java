@@ -10,15 +10,18 @@ import io.paddock.server.admin.http.Sender;
 import io.paddock.server.auth.CertificateLogin;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.policy.Action;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.history.Database;
 import io.paddock.server.runtime.member.Restoration;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
+import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -98,7 +101,9 @@ final class WholeData implements DataAccess {
         if (admitted.judgement() != Judgement.ALLOWED) {
             return admitted.judgement();
         }
-        return judgeByRoot(access, state, admitted.identities());
+        return state.policy().admits(sender.address())
+                ? judgeByRoot(access, state, admitted.identities())
+                : Judgement.NOT_GRANTED;
     }
 
     /**
@@ -109,14 +114,33 @@ final class WholeData implements DataAccess {
         List<Acl> root = state.replica(replica ->
                 replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
         if (root == null) {
-            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, who) ? Judgement.ALLOWED : Judgement.ACL_UNKNOWN;
+            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, who)
+                    ? judgeByPolicy(state, who)
+                    : Judgement.ACL_UNKNOWN;
         }
         for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
             if (!access.rules().allows(root, permission, who)) {
                 return Judgement.NOT_AUTHORIZED;
             }
         }
-        return Judgement.ALLOWED;
+        return judgeByPolicy(state, who);
+    }
+
+    private static Judgement judgeByPolicy(ServerState state, List<AuthId> who) {
+        return state.policy().allows(Action.OPERATE, who) ? Judgement.ALLOWED : Judgement.NOT_GRANTED;
+    }
+
+    /** The address always counts, as it does for the same four-letter command. */
+    @Override
+    public Judgement judgeListing(String scheme, byte[] credential, Sender sender) {
+
+        List<AuthId> who = new ArrayList<>(ServerPolicy.identitiesOf(sender.address()));
+        identify(scheme, credential, sender).identities().stream()
+                .filter(identity -> !identity.scheme().equals(IP))
+                .forEach(who::add);
+        return state.policy().admits(sender.address()) && state.policy().allows(Action.LIST_PATHS, who)
+                ? Judgement.ALLOWED
+                : Judgement.NOT_GRANTED;
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.paddock.server.runtime.monitoring;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Word;
 import io.paddock.server.clientport.WordPort;
+import io.paddock.server.policy.Action;
+import io.paddock.server.runtime.settings.ServerPolicy;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
@@ -29,12 +32,14 @@ final class WordThread implements WordPort {
     private static final int QUESTIONS_MAX = 1_000;
 
     private final FourLetterWords words;
+    private final ServerPolicy policy;
     private final AdminService adminService;
     private final ExecutorService questions = thread("paddock-admin");
     private final ExecutorService connections = thread("paddock-admin-connections");
     private final ExecutorService reports = thread("paddock-admin-reports");
 
-    WordThread(FourLetterWords words, AdminService adminService) {
+    WordThread(ServerPolicy policy, FourLetterWords words, AdminService adminService) {
+        this.policy = policy;
         this.words = words;
         this.adminService = adminService;
     }
@@ -77,6 +82,25 @@ final class WordThread implements WordPort {
         } catch (RejectedExecutionException full) {
             return nothing();
         }
+    }
+
+    /** A four-letter command has no identity but its address. */
+    @Override
+    public CompletionStage<Iterator<String>> answer(int code, byte[] behind, InetSocketAddress client) {
+        Word word = Word.of(code);
+        if (word == Word.MNTR && policy.hidesNamesFrom(client)) {
+            return answer(code, behind)
+                    .thenApply(whole -> List.of(whole.next().replaceAll("(?md)^.*_per_namespace.*\n", ""))
+                            .iterator());
+        }
+        boolean listsPaths =
+                (word == Word.DUMP || word == Word.WCHC || word == Word.WCHP) && !words.isAnsweredAtOnce(word);
+        if (listsPaths && !policy.allows(Action.LIST_PATHS, ServerPolicy.identitiesOf(client))) {
+            String refusal =
+                    word.text() + " is not executed because the access policy does not let this address read /.\n";
+            return CompletableFuture.completedFuture(List.of(refusal).iterator());
+        }
+        return answer(code, behind);
     }
 
     private Executor executorOf(Word word) {

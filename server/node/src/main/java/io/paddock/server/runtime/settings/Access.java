@@ -11,7 +11,6 @@ import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.pipeline.Authenticator;
-import io.paddock.server.tree.AclRules;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * @param missingSchemes by which clients must authenticate, and cannot: none of them could ever send a request
  */
 public record Access(
-        AclRules rules,
+        AccessRules rules,
         Authenticator authenticator,
         ClientLogins logins,
         CustomProviders providers,

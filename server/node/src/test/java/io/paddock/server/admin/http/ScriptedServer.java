@@ -144,4 +144,9 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
     private RuntimeException busy() {
         return failure;
     }
+
+    @Override
+    public Judgement judgeListing(String scheme, byte[] credential, Sender sender) {
+        return Judgement.ALLOWED;
+    }
 }

@@ -2,6 +2,8 @@ package io.paddock.server.runtime.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
 import io.paddock.server.admin.EmptyServerView;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.config.ConfigResult;
@@ -9,6 +11,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.replica.DigestHistory;
+import io.paddock.server.runtime.settings.ServerPolicy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +28,10 @@ import org.junit.jupiter.api.Test;
 class WordThreadTest {
 
     private final CompletableFuture<Map<Long, List<String>>> late = new CompletableFuture<>();
-    private final WordThread words = new WordThread(new FourLetterWords(config(), new Metrics(), new Slow()), null);
+    private final WordThread words = new WordThread(
+            new ServerPolicy(config(), new AccessRules(AuthOptions.DEFAULT)),
+            new FourLetterWords(config(), new Metrics(), new Slow()),
+            null);
 
     @AfterEach
     void stop() {

@@ -35,6 +35,7 @@ final class ConsoleServer implements AutoCloseable {
             "GET /console/api/history?path=/",
             "GET /console/api/subtrees",
             "GET /commands/largest_subtrees",
+            "GET /commands/access",
             "GET /commands/sessions",
             "GET /commands/session_journal?ids=0x1",
             "GET /commands/history?path=/",

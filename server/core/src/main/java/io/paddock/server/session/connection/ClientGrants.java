@@ -1,0 +1,33 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.server.policy.Grants;
+import io.paddock.server.policy.PolicyGuard;
+import io.paddock.server.policy.Subject;
+import java.util.List;
+
+/**
+ * Finds what the access policy allows a connection now. Owned by the event loop.
+ *
+ * @param guard null without a policy
+ */
+public record ClientGrants(PolicyGuard guard) {
+    /** A request keeps the identities of its arrival, but not the policy: a client could delay a read for hours by not reading its socket. */
+    public Grants of(Request request) {
+        return guard == null
+                ? Grants.ALL
+                : subject(request.connection(), request.identities()).enforced();
+    }
+
+    public boolean checkEvent(Connection watcher, WatchEventType type, Path path) {
+        return guard == null || guard.checkEvent(subject(watcher, watcher.identities()), type, path);
+    }
+
+    /** Requires a policy. */
+    public Subject subject(Connection connection, List<AuthId> identities) {
+        connection.subject = guard.subject(connection.subject, identities);
+        return connection.subject;
+    }
+}

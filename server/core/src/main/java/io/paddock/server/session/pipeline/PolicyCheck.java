@@ -1,0 +1,188 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.CheckNotExists;
+import io.paddock.common.protocol.CheckVersion;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.MultiHeader;
+import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.TryRemove;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.policy.Action;
+import io.paddock.server.policy.Grants;
+import io.paddock.server.policy.Policy;
+import io.paddock.server.policy.PolicyGuard;
+import io.paddock.server.policy.Subject;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.session.connection.ClientGrants;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.Outcome;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks each request against the access policy when it arrives. The leader may know no policy, so a write without a grant never leaves this server.
+ * It takes a read's place in the order of its connection instead, and gets its response from {@link #refuse}. {@code NodeReads} refuses reads.
+ *
+ * <p>Owned by the event loop.
+ */
+public final class PolicyCheck {
+    /** A znode reaches this version only after 2^32 - 2 writes. */
+    private static final int UNUSED_VERSION = -2;
+
+    private final Tree tree;
+    private final ClientGrants clients;
+    /** Null without a policy. */
+    private final PolicyGuard guard;
+
+    private Policy policyOfLastSweep;
+
+    public PolicyCheck(Tree tree, ClientGrants clients) {
+        this.tree = tree;
+        this.clients = clients;
+        this.guard = clients.guard();
+    }
+
+    Grants grantsOf(Request read) {
+        return clients.of(read);
+    }
+
+    /** The transport checks new sockets, and reports them in audit mode. This also covers the console, and a reload during a TLS handshake. */
+    public boolean admits(Connection connection) {
+        return guard == null || !guard.policy().isEnforced() || guard.checkNetwork(connection.identities());
+    }
+
+    /** Returns the connections that a reload since the last call has excluded. */
+    public List<Connection> excluded(Set<Connection> connections) {
+        if (guard == null || guard.policy().equals(policyOfLastSweep)) {
+            return List.of();
+        }
+        policyOfLastSweep = guard.policy();
+        return connections.stream()
+                .filter(connection -> !guard.checkNetwork(connection.identities()))
+                .toList();
+    }
+
+    public void onRequest(Request request) {
+        ClientRequest body = request.body();
+        if (guard == null || body == null || request.decision() != null) {
+            return;
+        }
+        Subject client = clients.subject(request.connection(), request.identities());
+        request.setSubject(client);
+        boolean allowed = guard.check(client, body);
+        if (body instanceof Multi multi) {
+            allowed = checkParts(client, multi.ops());
+        } else if (body instanceof MultiRead multi) {
+            checkParts(client, multi.ops());
+        } else if (body instanceof SetWatches set) {
+            Stream.of(set.data(), set.exist(), set.child(), set.persistent(), set.recursive())
+                    .forEach(paths -> paths.forEach(path -> guard.check(client, Action.RESTORE_WATCH, path)));
+        }
+        if (!allowed && request.isWrite()) {
+            request.markAsRefusedWrite();
+        } else if (!allowed && !NodeReads.serves(body)) {
+            request.decide(ErrorCode.NO_AUTH, Request.ZXID_OF_TREE, false);
+        }
+    }
+
+    private boolean checkParts(Subject client, List<ClientRequest> ops) {
+        boolean allowed = true;
+        for (int i = 0; i < ops.size(); i++) {
+            allowed &= guard.check(client, ops.get(i)) || becomesCheck(client.enforced(), ops.get(i));
+        }
+        return allowed;
+    }
+
+    /** Keeper's createIfNotExists and tryRemove succeed on an ancestor, so the rest of their multi must run. */
+    private static boolean becomesCheck(Grants grants, ClientRequest op) {
+        return op.usesKeeperExtension() && !grants.allows(op) && grants.tolerates(op);
+    }
+
+    /** Returns what the leader gets. A check changes nothing, even if the ancestor has been deleted or emptied meanwhile. */
+    static ClientRequest bodyToSubmit(Request write) {
+        if (write.subject() == null || !(write.body() instanceof Multi multi) || !multi.usesKeeperExtension()) {
+            return write.body();
+        }
+        return new Multi(multi.ops().stream()
+                .map(op -> becomesCheck(write.subject().enforced(), op) ? asCheck(op) : op)
+                .toList());
+    }
+
+    private static ClientRequest asCheck(ClientRequest op) {
+        return op instanceof Create ? new CheckVersion(op.path(), -1) : new CheckNotExists(op.path(), UNUSED_VERSION);
+    }
+
+    /** Writes the body of the response to a refused write, unless the result is an error. Requires the tree lock. */
+    ErrorCode refuse(Request write, WireOutput out) {
+        Subject client = write.subject();
+        if (!(write.body() instanceof Multi multi)) {
+            ErrorCode err = resultOf(client, write.body());
+            if (err == ErrorCode.OK && write.body() instanceof Create create) {
+                out.path(create.path());
+            }
+            return err;
+        }
+        ErrorCode err = ErrorCode.OK;
+        for (ClientRequest op : multi.ops()) {
+            if (err != ErrorCode.OK) {
+                err = ErrorCode.RUNTIME_INCONSISTENCY;
+            } else if (!client.enforced().allows(op)) {
+                err = resultOf(client, op);
+            }
+            MultiHeader.ofResult(OpCode.ERROR, err.code()).write(out);
+            out.int32(err.code());
+        }
+        MultiHeader.CLOSING.write(out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode resultOf(Subject client, ClientRequest op) {
+        Grants grants = client.enforced();
+        if (!grants.tolerates(op)) {
+            return ErrorCode.NO_AUTH;
+        }
+        int node = tree.find(op.path());
+        if (op instanceof TryRemove) {
+            return ErrorCode.OK;
+        } else if (op instanceof Create && node != Tree.NONE) {
+            return op.op() == OpCode.CREATE_IF_NOT_EXISTS ? ErrorCode.OK : ErrorCode.NODE_EXISTS;
+        } else if (op instanceof Delete && node == Tree.NONE) {
+            return ErrorCode.NO_NODE;
+        } else if (op instanceof Delete && (tree.childCount(node) > 0 || !grants.allows(Action.LIST, op.path()))) {
+            // A recursive delete that can list an empty znode would retry after NotEmpty for ever.
+            return ErrorCode.NOT_EMPTY;
+        }
+        guard.onGrantNeeded(client, op);
+        return ErrorCode.NO_AUTH;
+    }
+
+    /** Reports the tolerated writes that needed a grant: in audit mode they have changed an ancestor, or a create has found one missing. */
+    void onAnswered(Request write, Outcome outcome) {
+        if (write.subject() == null) {
+            return;
+        }
+        if (write.body() instanceof Multi multi && outcome.parts() != null) {
+            for (int i = 0; i < Math.min(multi.ops().size(), outcome.parts().size()); i++) {
+                onAnswered(write.subject(), multi.ops().get(i), outcome.parts().get(i));
+            }
+        } else {
+            onAnswered(write.subject(), write.body(), outcome);
+        }
+    }
+
+    private void onAnswered(Subject client, ClientRequest op, Outcome outcome) {
+        boolean changed = outcome.type() != OpCode.ERROR && outcome.type() != OpCode.CHECK;
+        if (changed || (op instanceof Create && outcome.err() == ErrorCode.NO_NODE.code())) {
+            guard.onGrantNeeded(client, op);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.paddock.server.session;
+
+import static io.paddock.server.session.Client.delete;
+import static io.paddock.server.session.Client.getData;
+import static io.paddock.server.session.Client.setData;
+import static io.paddock.server.session.Client.watchData;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Acl;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.SetAcl;
+import io.paddock.common.protocol.Sync;
+import io.paddock.common.protocol.TryRemove;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.policy.Policy;
+import io.paddock.server.policy.PolicyGuard;
+import io.paddock.server.policy.PolicyParser;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The exact responses under a policy. The simulation checks that no request escapes it. */
+class AccessPolicyTest {
+    private static final String OWN = "grant /apps/own ip:127.0.0.1 cdrwa";
+    private static final String ALL = "grant / world:anyone cdrwa";
+
+    private final List<String> refused = new ArrayList<>();
+    private Policy policy = parse("enforce", ALL);
+    private final ShardBench server = new ShardBench(new ShardSettings()
+            .keeperExtensions()
+            .policy(new PolicyGuard(
+                    () -> policy,
+                    new AuthPackets(AuthOptions.DEFAULT),
+                    1 << 20,
+                    (who, action, path, first) -> refused.add(action.text() + " " + path))));
+    private final Client client = server.connected();
+
+    AccessPolicyTest() {
+        List.of("/apps", "/apps/own", "/other").forEach(path -> client.ok(Client.create(path)));
+        policy = parse("enforce", OWN);
+    }
+
+    private static Policy parse(String mode, String lines) {
+        return PolicyParser.parse("mode " + mode + "\n" + lines + "\nend", new AccessRules(AuthOptions.DEFAULT));
+    }
+
+    @Test
+    void whatApplicationsDoOutsideTheirPrefixIsNoRefusal() {
+        client.ok(new Exists(Path.ROOT, false));
+        client.ok(new Exists(Path.of("/apps"), true));
+        client.ok(watchData("/zookeeper/config"));
+        client.ok(getData("/keeper/feature_flags"));
+        client.ok(new GetData(GetChildrenPage.PROBE, false));
+        client.ok(new AddWatch(Path.ROOT, AddWatchMode.PERSISTENT_RECURSIVE));
+        client.ok(new Sync(Path.ROOT));
+        assertThat(client.error(getData("/keeper/availability_zone"))).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(client.error(Client.create("/apps"))).isEqualTo(ErrorCode.NODE_EXISTS);
+        client.ok(delete("/apps/own"));
+        assertThat(client.error(delete("/apps"))).isEqualTo(ErrorCode.NOT_EMPTY);
+        client.ok(new TryRemove(Path.of("/apps"), -1));
+        client.ok(ensure("/apps"));
+        assertThat(errors(new TryRemove(Path.of("/apps"), -1), ensure("/apps"), ensure("/apps/own")))
+                .containsOnly(ErrorCode.OK);
+
+        assertThat(client.taken()).containsExactly("NODE_DELETED /apps/own", "NODE_CREATED /apps/own");
+        assertThat(refused).isEmpty();
+    }
+
+    @Test
+    void aRecursiveDeleteOfAReadableAncestorEnds() {
+        policy = parse("enforce", OWN + "\ngrant / world:anyone r");
+        assertThat(client.error(delete("/apps"))).isEqualTo(ErrorCode.NOT_EMPTY);
+        client.ok(delete("/apps/own"));
+
+        assertThat(client.error(delete("/apps"))).isEqualTo(ErrorCode.NO_AUTH);
+    }
+
+    @Test
+    void eachOperationNeedsItsOwnPermission() {
+        Map<String, ClientRequest> requests = Map.of(
+                "c",
+                Client.create("/other/c"),
+                "d",
+                delete("/other/d"),
+                "r",
+                getData("/other"),
+                "w",
+                setData("/other", ""),
+                "a",
+                new SetAcl(Path.of("/other"), Acl.OPEN, -1));
+        requests.forEach((letter, request) -> {
+            policy = parse("enforce", "grant /other world:anyone " + "cdrwa".replace(letter, ""));
+            assertThat(client.error(request)).as(letter).isEqualTo(ErrorCode.NO_AUTH);
+            policy = parse("enforce", "grant /other world:anyone " + letter);
+            assertThat(client.error(request)).as(letter).isNotEqualTo(ErrorCode.NO_AUTH);
+        });
+    }
+
+    @Test
+    void aGrantDoesNotOverrideAnAcl() {
+        client.ok(Client.create("/apps/own/a", Acl.READ_ONLY));
+
+        assertThat(client.error(setData("/apps/own/a", ""))).isEqualTo(ErrorCode.NO_AUTH);
+    }
+
+    @Test
+    void aRefusedMultiHasAResultForEachOperationAndNoTransaction() {
+        long zxid = server.lastZxid;
+
+        assertThat(errors(Client.create("/apps/own/a"), delete("/other"), delete("/apps/own")))
+                .containsExactly(ErrorCode.OK, ErrorCode.NO_AUTH, ErrorCode.RUNTIME_INCONSISTENCY);
+        assertThat(errors(Client.create("/apps"), Client.create("/apps/own/a")))
+                .containsExactly(ErrorCode.NODE_EXISTS, ErrorCode.RUNTIME_INCONSISTENCY);
+        assertThat(server.lastZxid).isEqualTo(zxid);
+    }
+
+    @Test
+    void refusalsKeepTheirPlaceAmongPipelinedRequests() {
+        List.of(
+                        Client.create("/apps/own/a"),
+                        getData("/other"),
+                        delete("/other"),
+                        getData("/apps/own/a"),
+                        delete("/apps/own/a"))
+                .forEach(client::send);
+        server.settle();
+
+        assertThat(client.taken()).containsExactly("4:OK", "5:NO_AUTH", "6:NO_AUTH", "7:OK", "8:OK");
+    }
+
+    @Test
+    void aReadThatWaitsForItsSocketDoesNotOutliveItsGrant() {
+        client.writable = false;
+        client.call(9, getData("/apps/own"));
+        policy = parse("enforce", "");
+        client.writable = true;
+        server.shard.onWritable(client.connection);
+        server.settle();
+
+        assertThat(client.taken()).containsExactly("9:NO_AUTH");
+    }
+
+    @Test
+    void anAuditRefusesNothingAndReportsWhatWouldChange() {
+        policy = parse("audit", OWN);
+
+        assertThat(client.error(Client.create("/apps"))).isEqualTo(ErrorCode.NODE_EXISTS);
+        assertThat(client.error(delete("/apps"))).isEqualTo(ErrorCode.NOT_EMPTY);
+        List.of(
+                        ensure("/apps"),
+                        watchData("/other"),
+                        setData("/other", ""),
+                        delete("/apps/own"),
+                        delete("/apps"),
+                        Client.create("/apps"))
+                .forEach(client::ok);
+
+        assertThat(client.taken()).containsExactly("NODE_DATA_CHANGED /other");
+        assertThat(refused)
+                .containsExactly("read /other", "write /other", "event /other", "delete /apps", "create /apps");
+    }
+
+    private static Create ensure(String path) {
+        return new Create(OpCode.CREATE_IF_NOT_EXISTS, Path.of(path), null, Acl.OPEN, 0, 0);
+    }
+
+    private List<ErrorCode> errors(ClientRequest... ops) {
+        return ((ServerReply.MultiReply) client.ok(new Multi(List.of(ops))).body())
+                .results().stream().map(result -> Client.error(result.err())).toList();
+    }
+}

@@ -1,0 +1,148 @@
+package io.paddock.server.admin.policy;
+
+import io.netty.util.NetUtil;
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.server.access.Identities;
+import io.paddock.server.policy.Action;
+import io.paddock.server.policy.Grants;
+import io.paddock.server.policy.Observations;
+import io.paddock.server.policy.Policy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The admin command {@code access}, which blocks. A wrong parameter is an {@link IllegalArgumentException} with a message for the user. */
+public final class AccessCommand {
+    private AccessCommand() {}
+
+    /** The view is null if the server has no policy. */
+    public static Map<String, Object> run(PolicyView view, Map<String, List<String>> parameters) {
+        if (view == null) {
+            return Map.of("mode", "none");
+        }
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("mode", view.policy().mode());
+        fields.put("fingerprint", view.policy().fingerprint());
+        fields.put("file", view.file());
+        fields.put("reload_error", view.reloadError());
+        if (Stream.of("identity", "action", "path").anyMatch(parameters::containsKey)) {
+            explain(view, parameters, fields);
+            return fields;
+        }
+        String show = single(parameters, "show", "refused");
+        boolean used = show.equals("used");
+        require(used || show.equals("refused"), "The parameter show must be refused or used");
+        List<Observations.Table> tables = view.reports().get().stream()
+                .map(report -> used ? report.used() : report.refused())
+                .toList();
+        fields.put("since", used ? view.startedMs() : view.changedMs());
+        fields.put("incomplete", tables.stream().anyMatch(Observations.Table::incomplete));
+        fields.put("clients", clients(tables));
+        return fields;
+    }
+
+    /** A client can have connections on several event loops. */
+    private static List<Map<String, Object>> clients(List<Observations.Table> tables) {
+        Comparator<Observations.Row> byPath =
+                Comparator.comparing(Observations.Row::path).thenComparing(Observations.Row::below);
+        Map<List<String>, Map<Observations.Row, Observations.Row>> clients = new LinkedHashMap<>();
+        for (Observations.Table table : tables) {
+            for (Observations.Row row : table.rows()) {
+                clients.computeIfAbsent(row.identities(), first -> new TreeMap<>(byPath))
+                        .merge(row, row, Observations.Row::plus);
+            }
+        }
+        List<Map<String, Object>> all = new ArrayList<>();
+        clients.forEach((identities, rows) -> all.add(Map.of(
+                "identities",
+                identities,
+                "paths",
+                rows.values().stream().map(AccessCommand::fields).toList())));
+        return all;
+    }
+
+    private static Map<String, Object> fields(Observations.Row row) {
+        List<String> actions = row.actions().stream().map(Action::text).toList();
+        return Map.of("path", row.path(), "below", row.below(), "actions", actions, "count", row.count());
+    }
+
+    /** Decides as in enforce mode, and without the ACLs. */
+    private static void explain(PolicyView view, Map<String, List<String>> parameters, Map<String, Object> fields) {
+        List<AuthId> who = parameters.getOrDefault("identity", List.of()).stream()
+                .flatMap(text -> identities(view, text))
+                .toList();
+        List<String> actions = Stream.of(Action.values()).map(Action::text).toList();
+        String name = single(parameters, "action", "");
+        require(actions.contains(name), "The parameter action must be one of " + String.join(", ", actions));
+        Action action = Action.valueOf(name.toUpperCase(Locale.ROOT));
+        Path path = Path.of(single(parameters, "path", "/"));
+        require(path.isValid(), "The parameter path is not a znode path: " + path.problem());
+
+        Policy policy = view.policy();
+        Grants grants = policy.grantsOf(who);
+        List<Policy.Rule> rules = policy.rulesFor(who, action, path);
+        boolean hasAddress = who.stream().anyMatch(identity -> identity.scheme().equals("ip"));
+        boolean admitted = policy.admits(who) || (!hasAddress && action != Action.CONNECT);
+        boolean allowed = admitted && (action == Action.CONNECT || grants.allows(action, path));
+        String reason;
+        if (!admitted || action == Action.CONNECT) {
+            reason = "network";
+        } else if (grants.isUnrestricted()) {
+            reason = "super_user";
+        } else if (!allowed) {
+            reason = "no_grant";
+        } else if (rules.isEmpty()) {
+            reason = "public";
+        } else {
+            reason = rules.stream().anyMatch(rule -> rule.prefix().isPrefixOf(path)) ? "grant" : "ancestor";
+        }
+        fields.put("allowed", allowed);
+        fields.put("reason", reason);
+        fields.put(
+                "rules",
+                rules.stream()
+                        .map(rule -> Map.of("line", rule.line(), "text", rule.toString()))
+                        .toList());
+    }
+
+    /** A digest user without a hash stands for that user with the right password. */
+    private static Stream<AuthId> identities(PolicyView view, String text) {
+        String[] parts = text.split(":", 2);
+        require(parts.length == 2, "The parameter identity must have the form SCHEME:ID, such as ip:10.0.0.5");
+        AuthId given = new AuthId(parts[0], parts[1]);
+        require(
+                !parts[0].equals("ip") || NetUtil.createByteArrayFromIpAddressString(parts[1]) != null,
+                "An identity of the scheme ip must be one IP address");
+        Predicate<AuthId> isMeant = known -> known.equals(given)
+                || (parts[0].equals("digest")
+                        && known.scheme().equals("digest")
+                        && known.id().startsWith(parts[1] + ":"));
+        return view.superUsers().stream().anyMatch(isMeant)
+                ? Stream.of(Identities.SUPER)
+                : Stream.concat(
+                        Stream.of(given),
+                        view.policy().rules().stream()
+                                .map(Policy.Rule::identity)
+                                .filter(isMeant)
+                                .distinct());
+    }
+
+    private static String single(Map<String, List<String>> parameters, String name, String fallback) {
+        List<String> values = parameters.getOrDefault(name, List.of(fallback));
+        require(values.size() == 1, "The parameter " + name + " may be given only once");
+        return values.get(0);
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

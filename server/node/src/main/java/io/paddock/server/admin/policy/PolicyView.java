@@ -1,0 +1,28 @@
+package io.paddock.server.admin.policy;
+
+import io.paddock.common.AuthId;
+import io.paddock.server.policy.Policy;
+import io.paddock.server.policy.PolicyGuard;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A server's access policy at one moment.
+ *
+ * @param reloadError why the file cannot be used now, or null
+ * @param startedMs when the server began to observe, by the wall clock
+ * @param changedMs when the grants or networks last changed, which clears the observed refusals
+ * @param reports waits for the event loops
+ */
+public record PolicyView(
+        Policy policy,
+        List<AuthId> superUsers,
+        String file,
+        String reloadError,
+        long startedMs,
+        long changedMs,
+        Supplier<List<PolicyGuard.Report>> reports) {
+    public PolicyStatus status() {
+        return new PolicyStatus(policy.isEnforced(), policy.fingerprint(), reloadError != null);
+    }
+}

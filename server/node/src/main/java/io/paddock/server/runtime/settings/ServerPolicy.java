@@ -1,0 +1,210 @@
+package io.paddock.server.runtime.settings;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.admin.policy.PolicyView;
+import io.paddock.server.buffers.JvmMemory;
+import io.paddock.server.config.AccessConfig;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.metrics.LogLimiter;
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.metrics.Metrics;
+import io.paddock.server.policy.Action;
+import io.paddock.server.policy.Policy;
+import io.paddock.server.policy.PolicyGuard;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The access policy of a running server: reloads the file, gives each event loop its guard, and counts and logs refusals. Without a file it allows
+ * everything and starts no thread. Any thread.
+ */
+public final class ServerPolicy implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerPolicy.class);
+
+    private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int LOGGED_CHARS_MAX = 500;
+
+    private final AccessConfig config;
+    /** Null without a policy, like the next two. */
+    private final PolicyFile file;
+
+    private final ScheduledExecutorService reloads;
+    /** For the checks outside a session. Guarded by itself. */
+    private final PolicyGuard shared;
+
+    private final long guardBytes;
+    private final long startedMs = System.currentTimeMillis();
+    private final Map<Object, PolicyGuard> byLoop = new ConcurrentHashMap<>();
+    private final LongAdder requests = new LongAdder();
+    private final LongAdder events = new LongAdder();
+    private final LongAdder connections = new LongAdder();
+    private final LogLimiter warnings = new LogLimiter(10, "", 32);
+    /** An audit can report every request, so a repeated refusal must not take the limiter's lock. Any loop writes this. */
+    private volatile long warnedNanos = System.nanoTime() - REPEAT_NANOS;
+
+    /** Throws {@link InvalidPolicy} if the file cannot be used. */
+    public ServerPolicy(ServerConfig server, AccessRules schemes) {
+        config = server.access();
+        int loops = CoreSettings.ioThreads(server);
+        guardBytes = JvmMemory.budget(loops).accessObservationBytes() / (loops + 1);
+        file = config.policyFile() == null ? null : new PolicyFile(config.policyFile(), schemes);
+        shared = file == null ? null : newGuard();
+        reloads = file == null
+                ? null
+                : Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("paddock-access-policy", true));
+    }
+
+    /** A server whose reloads have ended must stop, because it would keep revoked grants unnoticed. */
+    public void start(Metrics metrics, Consumer<Throwable> onFailure) {
+        if (file == null) {
+            return;
+        }
+        metrics.gauge(Metric.ACCESS_POLICY_ENFORCED, () -> policy().isEnforced() ? 1L : 0L);
+        metrics.gauge(Metric.ACCESS_POLICY_RELOAD_FAILED, () -> file.state().error() == null ? 0L : 1L);
+        metrics.gauge(Metric.ACCESS_POLICY_REQUESTS_REFUSED, requests::sum);
+        metrics.gauge(Metric.ACCESS_POLICY_EVENTS_WITHHELD, events::sum);
+        metrics.gauge(Metric.ACCESS_POLICY_CONNECTIONS_REFUSED, connections::sum);
+        Runnable refresh = () -> {
+            try {
+                file.refresh();
+            } catch (RuntimeException | Error e) {
+                onFailure.accept(e);
+            }
+        };
+        var unused = reloads.scheduleWithFixedDelay(refresh, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private Policy policy() {
+        return file.state().policy();
+    }
+
+    private PolicyGuard newGuard() {
+        return new PolicyGuard(this::policy, new AuthPackets(config.options()), guardBytes, this::onRefused);
+    }
+
+    /** Returns the same guard for all shards of an event loop, or null without a policy. */
+    public PolicyGuard guardOf(Object loop) {
+        return file == null ? null : byLoop.computeIfAbsent(loop, first -> newGuard());
+    }
+
+    public static List<AuthId> identitiesOf(InetSocketAddress client) {
+        return List.of(new AuthId("ip", client.getAddress().getHostAddress().split("%", -1)[0]));
+    }
+
+    /** Checks the list of networks. The address is null if the client has already left. */
+    public boolean admits(InetSocketAddress client) {
+        if (file == null || client == null || policy().admits(identitiesOf(client))) {
+            return true;
+        }
+        synchronized (shared) {
+            return shared.checkNetwork(identitiesOf(client));
+        }
+    }
+
+    /** Checks a command that concerns the whole tree. */
+    public boolean allows(Action action, List<AuthId> who) {
+        if (file == null) {
+            return true;
+        }
+        synchronized (shared) {
+            return shared.check(shared.subject(null, who), action, Path.ROOT);
+        }
+    }
+
+    /** Whether a response to this address must omit the names of znodes. Nothing fails, so nothing is recorded. */
+    public boolean hidesNamesFrom(InetSocketAddress client) {
+        return file != null
+                && policy().isEnforced()
+                && !policy().grantsOf(identitiesOf(client)).allows(Action.LIST_PATHS, Path.ROOT);
+    }
+
+    public Stream<AuthId> grantees() {
+        return file == null ? Stream.empty() : policy().rules().stream().map(Policy.Rule::identity);
+    }
+
+    /** Returns null without a policy. */
+    public PolicyView view(Supplier<List<PolicyGuard.Report>> ofLoops) {
+        if (file == null) {
+            return null;
+        }
+        PolicyFile.State state = file.state();
+        return new PolicyView(
+                state.policy(),
+                superUsers(),
+                config.policyFile().toString(),
+                state.error(),
+                startedMs,
+                state.changedMs(),
+                () -> {
+                    List<PolicyGuard.Report> reports = new ArrayList<>(ofLoops.get());
+                    if (reports.size() < byLoop.size()) {
+                        throw new IllegalStateException("the server is not serving clients");
+                    }
+                    synchronized (shared) {
+                        reports.add(shared.report());
+                    }
+                    return reports;
+                });
+    }
+
+    private List<AuthId> superUsers() {
+        AuthOptions options = config.options();
+        return Stream.concat(
+                        Stream.of(
+                                new AuthId("digest", options.superDigest()),
+                                new AuthId("x509", options.x509SuperUser())),
+                        options.saslSuperUsers().stream().map(user -> new AuthId("sasl", user)))
+                .filter(user -> user.id() != null)
+                .toList();
+    }
+
+    private void onRefused(List<String> identities, Action action, Path path, boolean firstOfItsKind) {
+        if (action == Action.EVENT) {
+            events.increment();
+        } else if (action != Action.RESTORE_WATCH) {
+            (action == Action.CONNECT ? connections : requests).increment();
+            long nowNanos = System.nanoTime();
+            if (firstOfItsKind || nowNanos - warnedNanos >= REPEAT_NANOS) {
+                warnedNanos = nowNanos;
+                warnings.warn(LOG, identities, () -> warning(identities, action, path), nowNanos);
+            }
+        }
+    }
+
+    private String warning(List<String> identities, Action action, Path path) {
+        String what = (action == Action.CONNECT ? "a connection" : action.text() + " on " + printable(path)) + " for "
+                + printable(identities);
+        return "The access policy " + (policy().isEnforced() ? "refused " : "would refuse ") + what
+                + ". To allow it, add a " + (action == Action.CONNECT ? "network" : "grant") + " to "
+                + config.policyFile();
+    }
+
+    private static String printable(Object fromClient) {
+        String text = fromClient.toString();
+        return text.substring(0, Math.min(text.length(), LOGGED_CHARS_MAX)).replaceAll("[\\p{C}\\v]", "?");
+    }
+
+    @Override
+    public void close() {
+        if (reloads != null) {
+            reloads.shutdown();
+        }
+    }
+}
