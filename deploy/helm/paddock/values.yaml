@@ -25,6 +25,9 @@ config:
   syncLimit: 2
   # In hours. "auto" also purges by size, but never purges a volume that ZooKeeper has written.
   autopurge.purgeInterval: 24
+  # These let a super user run paddock history, session and drain on the client port. The AdminServer still refuses them.
+  # admin.superUserCommands.enabled: true
+  # X509AuthenticationProvider.superUser: CN=admin
 
 # By default the server takes up to two thirds of the memory limit, or 680 MB if there is no limit.
 heapMb: null

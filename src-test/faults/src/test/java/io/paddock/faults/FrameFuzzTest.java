@@ -48,6 +48,9 @@ class FrameFuzzTest {
 
     private static final int BURST_MAX = 30;
 
+    /** On a loaded machine, the start of the server may use up the time. */
+    private static final int CONNECTIONS_MIN = 200;
+
     @TempDir
     private Path directory;
 
@@ -84,7 +87,7 @@ class FrameFuzzTest {
         try (ServerProcess server = setup.start();
                 OtherClient other = OtherClient.of(server.port())) {
             long lifeEnd = Math.min(endNanos, System.nanoTime() + LIFE_MAX.toNanos());
-            while (System.nanoTime() - lifeEnd < 0) {
+            while (System.nanoTime() - lifeEnd < 0 || connections < CONNECTIONS_MIN) {
                 converse(server.port());
                 adminRequest(server.port());
                 if (connections % 16 == 0) {

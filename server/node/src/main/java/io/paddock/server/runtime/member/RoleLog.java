@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
  */
 final class RoleLog {
 
+    /** The tools recognize a Paddock server without a quorum by its reason, so it needs one at once. */
+    private static final String FIRST_REASON = "It is looking for a quorum";
+
     private static final Logger LOG = LoggerFactory.getLogger(RoleLog.class);
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -40,7 +43,7 @@ final class RoleLog {
     /** Whether it failed in that way again and nobody was told. */
     private boolean untold;
     /** Written by the replica thread, read by any. */
-    private volatile String reason = "";
+    private volatile String reason = FIRST_REASON;
 
     RoleLog(long sid, FastElection election, List<String> quarantineFolders, long nowNanos) {
         this.quarantineFolders = quarantineFolders;
@@ -50,7 +53,7 @@ final class RoleLog {
         this.lookedNanos = nowNanos;
     }
 
-    /** Why this member does not serve; empty while it does, and in its first moments. Any thread. */
+    /** Why this member does not serve; empty while it does. Any thread. */
     String reason() {
         return reason;
     }
@@ -74,6 +77,7 @@ final class RoleLog {
             reason = "";
             told = "";
         } else if (from.serves()) {
+            reason = FIRST_REASON;
             sinceNanos = nowNanos;
         }
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         header = "Show a session's connections, and why it ended",
         description = {
             "Merges the session journals of all servers. For an expiry, it says whether the client or the ensemble failed."
-                    + " Needs all permissions on /.",
+                    + " Needs a super user, or all permissions on / over HTTP.",
         })
 public final class SessionCommand implements Subcommand {
 

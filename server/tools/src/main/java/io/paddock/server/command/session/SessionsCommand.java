@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sessions",
         header = "List the clients of all servers, the busiest first",
-        description = "Needs all permissions on /. For a ZooKeeper server it shows what cons gives.")
+        description =
+                "Needs a super user, or all permissions on / over HTTP. For a ZooKeeper server it shows what cons gives.")
 public final class SessionsCommand implements Subcommand {
 
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(30);
