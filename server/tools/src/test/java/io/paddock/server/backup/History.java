@@ -91,7 +91,7 @@ public final class History {
         writeLog();
     }
 
-    void logDigest(TxnDigest logged) {
+    public void logDigest(TxnDigest logged) {
         digest = logged;
     }
 

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 public final class DeleteSeries {
 
     /** The parameters of the search whose pages this class takes. */
-    public static final Map<String, String> PARAMETERS =
-            Map.of("op", "delete", "routine", "false", "limit", Integer.toString(HistoryQuery.LIMIT_MAX));
+    public static final Map<String, String> PARAMETERS = Map.of(
+            "recursive", "true", "op", "delete", "routine", "false", "limit", Integer.toString(HistoryQuery.LIMIT_MAX));
 
     private static final long PAUSE_MS_MAX = 60_000;
     private static final int RECENT_CHARS_MAX = 256 << 10;

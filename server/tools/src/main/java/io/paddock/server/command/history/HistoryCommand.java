@@ -119,8 +119,8 @@ public final class HistoryCommand implements Subcommand {
     }
 
     private Map<String, String> parameters() {
-        if (deletes && operations != null) {
-            throw new UsageError("--deletes and --op exclude each other.");
+        if (deletes && (operations != null || exact)) {
+            throw new UsageError("--deletes cannot be combined with --op or --exact.");
         }
         ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
         Map<String, String> parameters = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import io.paddock.server.command.inspect.Inspection.DataFile;
 import io.paddock.server.command.inspect.Inspection.Finding;
 import io.paddock.server.command.inspect.Inspection.State;
 import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.doctor.installation.LogsOnly;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.UnusableDirectory;
@@ -88,7 +89,12 @@ final class Inspector {
             state = State.QUARANTINED;
             add(Exit.CRITICAL, "The data is quarantined by " + quarantine.marker() + ": " + reason);
         } else if (isEmpty) {
-            add(Exit.WARNING, "There is no snapshot and no transaction log.");
+            add(
+                    Exit.WARNING,
+                    "There is no snapshot and no transaction log. Unless the server is new, check the path and its mount.");
+        }
+        if (hasCritical()) {
+            add(Exit.OK, "Keep these files, and follow docs/runbooks/corrupt-data.md.");
         }
         files.sort(Comparator.comparingLong(DataFile::firstZxid));
         findings.sort(Comparator.comparing(Finding::severity).reversed());
@@ -101,9 +107,8 @@ final class Inspector {
         } catch (UnusableDirectory e) {
             add(
                     Exit.WARNING,
-                    e.getMessage().startsWith("Cannot lock")
-                            ? e.getMessage()
-                            : "A server is running on these files, so the result may be outdated. Stop the server first.");
+                    "The result is outdated if a server is running on these files. "
+                            + e.getMessage().lines().findFirst().orElseThrow());
         }
     }
 
@@ -138,16 +143,21 @@ final class Inspector {
 
     /** Finds the end of the history. */
     private void followLog(List<LogFile> logs) throws IOException {
-        if (base == null) {
+        String logDirHint = directories.logs().equals(directories.snapshots())
+                ? " If this is a dataLogDir, name the dataDir, and pass this directory with --log-dir."
+                : " Check that the dataDir is mounted.";
+        if (base == null && LogsOnly.beginWithEmptyTree(disk, directories)) {
+            add(Exit.WARNING, LogsOnly.FINDING + logDirHint + " " + LogsOnly.REMEDY);
+        } else if (base == null) {
             add(
                     Exit.CRITICAL,
                     files.isEmpty()
-                            ? "There are logs but no snapshot. If this is a dataLogDir, name the dataDir, and pass this directory with --log-dir."
+                            ? "There are logs but no snapshot to begin with." + logDirHint
                             : "No snapshot is valid.");
             return;
         }
-        lastZxid = base.zxid();
-        lastTimeMs = baseFacts.newestTimeMs();
+        lastZxid = base == null ? 0 : base.zxid();
+        lastTimeMs = base == null ? 0 : baseFacts.newestTimeMs();
         try (TxnLogReader reader = TxnLogReader.recovering(disk, directories.logs(), lastZxid, RECORD_BYTES_MAX)) {
             while (reader.next()) {
                 lastTimeMs = timeOf(reader);
@@ -165,7 +175,7 @@ final class Inspector {
                     Exit.CRITICAL,
                     "Transactions are missing: " + skipped.name() + " is unusable, and the other files end at "
                             + Zxid.toHex(lastZxid) + ".");
-        } else if (baseFacts.newestZxid() > lastZxid) {
+        } else if (base != null && baseFacts.newestZxid() > lastZxid) {
             add(
                     Exit.WARNING,
                     base.name() + " holds changes up to " + Zxid.toHex(baseFacts.newestZxid())

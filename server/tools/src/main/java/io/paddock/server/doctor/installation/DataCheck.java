@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Runs the server's own checks of the directories, and its recovery on a {@link ReadOnlyDisk}.
@@ -61,6 +62,7 @@ final class DataCheck {
             String remedy;
             try {
                 directories.check(config.storage().createDirectories());
+                refuseKernelFileSystems();
                 if (!isRunning) {
                     DirectoryLock.check(directories);
                 }
@@ -73,7 +75,9 @@ final class DataCheck {
                         : RUNBOOK;
             } catch (UnusableDirectory e) {
                 problem = oneLine(e.getMessage());
-                remedy = "Run zkDoctor.sh as the server's user. Check dataDir, dataLogDir and their permissions.";
+                remedy =
+                        "Set dataDir and dataLogDir to directories that only this server uses, and that its user can write."
+                                + " This check ran as " + System.getProperty("user.name") + ".";
             } catch (StorageFailure e) {
                 problem = "Cannot read the data: " + e.getCause();
                 remedy = InstallationDoctor.READABLE;
@@ -102,6 +106,16 @@ final class DataCheck {
         return null;
     }
 
+    /** Their permissions admit root, but they cannot hold files. */
+    private void refuseKernelFileSystems() throws IOException {
+        for (Path directory : List.of(directories.snapshots(), directories.logs())) {
+            Path existing = DataDirs.nearestExisting(directory).toRealPath();
+            if (Stream.of("/proc", "/sys", "/dev/pts").anyMatch(existing::startsWith)) {
+                throw new UnusableDirectory("Unable to create " + directory + " in the kernel's " + existing);
+            }
+        }
+    }
+
     private static String oneLine(String text) {
         return text.strip().replaceAll("\\s*\n\\s*", " ");
     }
@@ -125,10 +139,14 @@ final class DataCheck {
                 Check.DATA,
                 directory,
                 message,
-                "Check dataDir, dataLogDir and their mounts. For a new server, run zkDoctor.sh again after the first start.");
+                "Check dataDir, dataLogDir and their mounts. A new server starts empty, if its user can write there.");
     }
 
     private DataSize loadOrEstimate() throws IOException {
+        if (!config.storage().trustEmpty() && LogsOnly.beginWithEmptyTree(disk, directories)) {
+            report.blocker(Check.DATA, directories.snapshots(), LogsOnly.FINDING, LogsOnly.REMEDY);
+            return null;
+        }
         DataSize size;
         try {
             size = load();

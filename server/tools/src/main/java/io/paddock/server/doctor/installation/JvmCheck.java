@@ -36,8 +36,6 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
     private static final int TIMEOUT_S = 30;
     private static final int REFUSED_FLAGS_MAX = 50;
     private static final String SUBJECT = "JVM flags";
-    private static final String REMEDY =
-            "Correct or remove the flag. For a garbage collection log, use -Xlog:gc*:file=PATH.";
 
     private static final Pattern JAVA_VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"((\\d{1,4})[^\"]*)");
 
@@ -55,6 +53,11 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
     private static final Pattern NOISE = Pattern.compile(
             "Picked up .*|Error: Could not create the Java.*|Error: A fatal exception.*|Error occurred during init.*"
                     + "|Caused by: .*|.* VM warning: .*|\\[.*\\[(warning|info) *].*|");
+
+    /** Returns the JVM's reason to refuse the flags, or null. */
+    private interface Step {
+        String failure(List<String> flags) throws IOException, InterruptedException;
+    }
 
     static void run(ServerJvm jvm, boolean trusted, Report report) throws InterruptedException {
         // For an old Java, the Java of this process tells which flags an upgrade would break.
@@ -108,54 +111,76 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
                 flags.add(JvmFileCheck.withLogFile(flag, scratch.resolve("log")));
             }
         }
-        if (!parses(java, flags)) {
-            return;
+        // The JVM reads this variable last, and exits at this flag.
+        if (removeRefused(flags, some -> launch(java, some, null, Map.of("_JAVA_OPTIONS", "-Xinternalversion")))) {
+            flags.removeIf(ONLY_PARSED.asMatchPredicate());
+            removeRefused(flags, some -> start(java, some));
         }
-        flags.removeIf(ONLY_PARSED.asMatchPredicate());
-        if (flags.contains("-XX:+UseZGC")) {
-            // ZGC allocates the initial heap at once. So another collector judges the size, and ZGC gets a small heap.
-            List<String> serial = new ArrayList<>(flags);
-            serial.replaceAll(flag -> flag.equals("-XX:+UseZGC") ? "-XX:+UseSerialGC" : flag);
-            if (!starts(java, serial)) {
-                return;
-            }
-            flags.add("-Xms8m");
-        }
-        starts(java, flags);
     }
 
-    /** The JVM names one bad flag at a time. This method removes that flag and asks again, so that one run reports all of them. */
-    private boolean parses(Path java, List<String> flags) throws IOException, InterruptedException {
+    /** The JVM stops at its first problem. This method reports and removes one flag after the other, and returns whether the rest passes. */
+    private boolean removeRefused(List<String> flags, Step step) throws IOException, InterruptedException {
         for (int i = 0; i < REFUSED_FLAGS_MAX; i++) {
-            // The JVM reads this variable last, and exits at this flag.
-            String failure = launch(java, flags, null, Map.of("_JAVA_OPTIONS", "-Xinternalversion"));
+            String failure = step.failure(flags);
             if (failure == null) {
                 return true;
-            } else if (failure.startsWith("Unrecognized") && !failure.contains("=")) { // No value can correct it.
-                report.blocker(Check.ENVIRONMENT, SUBJECT, message(failure), REMEDY);
-            } else {
-                jvm.reportRefusal(SUBJECT, message(failure), REMEDY, report);
             }
-            if (!flags.removeIf(flag -> names(failure, flag))) {
+            int index = indexOfCause(failure, flags, step);
+            if (index < 0) {
+                jvm.reportRefusal(SUBJECT, message(failure), "Set JAVA_HOME to a working Java 17 or newer.", report);
                 break;
+            }
+            String flag = flags.remove(index);
+            if (index > 0 && !flag.startsWith("-") && flags.get(index - 1).matches("--[^=]+")) {
+                flags.remove(index - 1); // The option whose value it was.
+            }
+            String remedy =
+                    "Correct or remove " + (flag.matches("-X(?!log).*") ? flag.split("=", 2)[0] : "the flag") + "."
+                            + (flag.matches("-XX:.*(Print.*GC|GCLog|PrintTenuring).*")
+                                    ? " For a garbage collection log, use -Xlog:gc*:file=PATH."
+                                    : "")
+                            + (flag.matches("-Xm[sx].*") ? " ZK_SERVER_HEAP sets -Xmx, in MB." : "");
+            if (failure.startsWith("Unrecognized") && !failure.contains("=")) { // No value can correct it.
+                report.blocker(Check.ENVIRONMENT, SUBJECT, message(failure), remedy);
+            } else {
+                jvm.reportRefusal(SUBJECT, message(failure), remedy, report);
             }
         }
         return false;
     }
 
-    private static boolean names(String failure, String flag) {
-        String name = flag.replaceFirst("^-XX:[+-]?", "");
-        return failure.contains("'" + name + "'") || failure.endsWith(": " + flag);
+    /** Many failures name no flag. Returns the last index of the shortest prefix that fails in the same way, or -1 if Java fails without flags. */
+    private static int indexOfCause(String failure, List<String> flags, Step step)
+            throws IOException, InterruptedException {
+        int low = 0;
+        int high = flags.size();
+        while (low < high) {
+            int middle = (low + high) / 2;
+            if (failure.equals(step.failure(flags.subList(0, middle)))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return high - 1;
     }
 
-    private boolean starts(Path java, List<String> flags) throws IOException, InterruptedException {
+    private String start(Path java, List<String> flags) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(flags);
-        all.add("-XX:-UsePerfData");
-        String failure = launch(java, all, scratch, Map.of("CLASSPATH", System.getProperty("java.class.path")));
-        if (failure != null) {
-            jvm.reportRefusal(SUBJECT, message(failure), "Correct JAVA_HOME, ZK_SERVER_HEAP or the flags.", report);
+        if (flags.contains("-XX:+UseZGC")) {
+            // ZGC allocates the initial heap at once. So another collector judges the size, and ZGC gets a small heap.
+            String failure = start(
+                    java,
+                    flags.stream()
+                            .map(flag -> flag.replace("+UseZGC", "+UseSerialGC"))
+                            .toList());
+            if (failure != null) {
+                return failure;
+            }
+            all.add("-Xms8m");
         }
-        return failure == null;
+        all.add("-XX:-UsePerfData");
+        return launch(java, all, scratch, Map.of("CLASSPATH", System.getProperty("java.class.path")));
     }
 
     /** Returns the JVM's reason, or null if it exits with 0. The directory is null for that of this process. */
@@ -186,6 +211,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
                 .lines()
                 .map(String::strip)
                 .filter(NOISE.asMatchPredicate().negate())
+                .map(line -> line.replaceFirst("^\\[[\\d.,]+s]", "")) // The uptime differs between runs.
                 .limit(3)
                 .collect(Collectors.joining(" "));
         return reason.isEmpty() ? "exit code " + process.exitValue() : reason;

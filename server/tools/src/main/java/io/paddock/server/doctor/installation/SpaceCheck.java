@@ -37,11 +37,17 @@ final class SpaceCheck {
         boolean shared = disk.isSameFileSystem(data, log);
         checkDisk(
                 disk,
+                "dataDir",
                 data,
                 DiskLimits.of(reserve, disk.totalBytes(data), needs.snapshotBytes(), shared ? needs.deleteBytes() : 0),
                 report);
         if (!shared) {
-            checkDisk(disk, log, DiskLimits.of(reserve, disk.totalBytes(log), 0, needs.deleteBytes()), report);
+            checkDisk(
+                    disk,
+                    "dataLogDir",
+                    log,
+                    DiskLimits.of(reserve, disk.totalBytes(log), 0, needs.deleteBytes()),
+                    report);
         }
     }
 
@@ -88,9 +94,10 @@ final class SpaceCheck {
         }
     }
 
-    private static void checkDisk(Disk disk, Path directory, DiskLimits limits, Report report) {
+    private static void checkDisk(Disk disk, String key, Path directory, DiskLimits limits, Report report) {
         long free = disk.freeBytes(directory);
-        String remedy = "Purge old snapshots with zkCleanup.sh, or enlarge the disk. See docs/operations/limits.md.";
+        String remedy =
+                "Enlarge the disk, or free space on it; zkCleanup.sh purges old snapshots. See docs/operations/limits.md.";
         String message =
                 "The disk has " + SizeText.of(free) + " of " + SizeText.of(disk.totalBytes(directory)) + " free.";
         if (free == Disk.UNKNOWN_FREE_BYTES) {
@@ -99,7 +106,12 @@ final class SpaceCheck {
                     directory,
                     "The file system does not report its size.",
                     "Check its free space with its own tools.");
-        } else if (free < limits.reserveBytes()) {
+            return;
+        }
+        report.figure(key + "FreeBytes", free);
+        report.figure(key + "TotalBytes", disk.totalBytes(directory));
+        report.figure(key + "ReserveBytes", limits.reserveBytes());
+        if (free < limits.reserveBytes()) {
             report.blocker(
                     Check.DISK,
                     directory,

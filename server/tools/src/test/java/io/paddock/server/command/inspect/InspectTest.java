@@ -6,14 +6,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.common.Zxid;
 import io.paddock.server.backup.History;
 import io.paddock.server.command.Run;
+import io.paddock.server.doctor.installation.InstallationDoctor;
 import io.paddock.server.doctor.installation.ReadOnlyDisk;
+import io.paddock.server.doctor.report.ReportJson;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.txn.TxnDigest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -97,6 +102,31 @@ class InspectTest {
                         .out())
                 .containsPattern("usable +0 +0x10 ");
         assertThat(Run.of("inspect", history.directories.logs()).out()).contains("logs but no snapshot", "--log-dir");
+    }
+
+    @Test
+    void logsWithoutASnapshotAreUsableOnlyIfTheyBeginWithTheEmptyTree() throws Exception {
+        History history = new History(folder);
+        for (int epoch = 1; epoch <= 2; epoch++) {
+            history.nextEpoch();
+            history.create(3).roll();
+            history.logDigest(new TxnDigest(TxnDigest.VERSION, 42)); // From now on, the log shows a tree with data.
+        }
+        Files.delete(history.directories.snapshots().resolve("snapshot.0"));
+        Path config = Files.writeString(
+                config(history, 2), "clientPort=0\nadmin.enableServer=false\n", StandardOpenOption.APPEND);
+
+        assertThat(inspect(history).out())
+                .containsPattern("usable +2 +0x200000003 ")
+                .contains("snapshot.trust.empty=true");
+        assertThat(ReportJson.of(InstallationDoctor.check(config, folder, false, Map.of())))
+                .contains("snapshot.trust.empty=true")
+                .doesNotContain("corrupt", "broken");
+
+        Files.delete(history.directories.logs().resolve("log.100000001"));
+        assertThat(inspect(history).out())
+                .contains("CRITICAL", "corrupt-data.md")
+                .doesNotContain("trust.empty", "--log-dir");
     }
 
     @Test
@@ -199,12 +229,20 @@ class InspectTest {
     }
 
     private static String recover(DataDirs directories) throws IOException {
+        RecoveryOptions trustEmpty = new RecoveryOptions(
+                true,
+                true,
+                true,
+                true,
+                500,
+                1 << 20,
+                RecoveryOptions.RECORD_BYTES_MAX,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                1 << 20);
         try {
-            return Zxid.toHex(new Recovery(
-                            new ReadOnlyDisk(),
-                            directories.snapshots(),
-                            directories.logs(),
-                            RecoveryOptions.defaults(1))
+            return Zxid.toHex(new Recovery(new ReadOnlyDisk(), directories.snapshots(), directories.logs(), trustEmpty)
                     .run()
                     .lastZxid());
         } catch (DamagedData e) {

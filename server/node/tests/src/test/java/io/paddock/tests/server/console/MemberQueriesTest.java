@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.AccessList;
 import io.paddock.client.Client;
+import io.paddock.client.NewNode;
 import io.paddock.common.Acl;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.TestAuthority;
@@ -141,6 +142,23 @@ class MemberQueriesTest {
             page.change("login", "spaced:a b\r\nX-Injected: 1");
             assertThat(missing(page, 2, 3, 4, 5, 6).get(2)).contains("a space or a control character");
             assertThat(plain.received()).noneMatch(request -> request.contains("Injected"));
+        }
+    }
+
+    /** The long names fill more than one page. */
+    @Test
+    void aSeriesOfDeletesContinuesAcrossPages() throws Exception {
+        try (Client client = Client.open("127.0.0.1:" + ensemble.clientPort(2));
+                Page page = new Page(ensemble.url(2))) {
+            client.blocking().addAuth("digest", "super:power");
+            String path = "/" + "n".repeat(500_000);
+            for (int i = 0; i < 10; i++) {
+                client.blocking().create(NewNode.persistent(path));
+                client.blocking().delete(path, -1);
+            }
+            page.change("login", "super:power");
+            assertThat(page.ask("deletes", "path", "/").findValuesAsText("deletes"))
+                    .containsExactly("10");
         }
     }
 

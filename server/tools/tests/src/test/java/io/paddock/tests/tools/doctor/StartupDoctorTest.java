@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +111,29 @@ class StartupDoctorTest {
                 "blocker environment .*MaxPermSize",
                 "blocker environment .*UseParNewGC",
                 "blocker environment .*PrintGCDateStamps");
+    }
+
+    @Test
+    void flagsThatTheJvmDoesNotQuoteDoNotHideLaterOnes() throws Exception {
+        write(
+                "java.env",
+                "JVMFLAGS='-XX:G1NewSizePercent=20 -Xlog:nosuchtag -Djava.ext.dirs=x -XX:+UseG1GC -XX:+UseParallelGC -Xms2g'");
+        Diagnosis diagnosis = Diagnosis.of(directory);
+        diagnosis.assertFinds(
+                "blocker .*G1NewSizePercent",
+                "blocker .*nosuchtag",
+                "blocker .*java.ext.dirs",
+                "blocker .*Multiple garbage",
+                "blocker .*Initial heap");
+        assertThat(diagnosis.output()).contains("remove -XX:+UseParallelGC.").doesNotContain("garbage collection log");
+        assertThat(diagnosis.figure("dataDirFreeBytes")).isPositive();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDirectoryThatEvenRootCannotCreateIsABlocker() throws Exception {
+        config("dataLogDir=/proc/paddock/log");
+        assertFinds("blocker data .*Unable to create");
     }
 
     @Test
