@@ -23,6 +23,8 @@ public final class TreeCapture implements AutoCloseable {
     /** Of what may be kept, the part that is no reason to hurry. */
     private static final int ROOM_PARTS_AT_EASE = 8;
 
+    private static final int PIECE_BYTES = 1 << 20;
+
     /** The tree has changed so much that the heap cannot hold this image beside it. */
     public static final class Outgrown extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -173,13 +175,30 @@ public final class TreeCapture implements AutoCloseable {
     /**
      * Writes every znode as a snapshot has it, in that order. Makes no object for a znode: the collections of a million would stop clients.
      *
-     * @param written called behind each; it may empty the output
+     * @param written called after each znode, and between the pieces of long data; it may empty the output
      */
     public void writeNodes(WireOutput out, Runnable written) {
         walk((n, path, length) -> {
-            znodes.writePersisted(n, out.buffer(path, 0, length));
+            writeData(znodes.packed(n), out.buffer(path, 0, length), written);
+            znodes.writePersisted(n, out);
             written.run();
         });
+    }
+
+    /** Long data passes in pieces, because the memory budget has no share for a copy of it. */
+    private static void writeData(byte[] packed, WireOutput out, Runnable written) {
+        if (!Znode.hasData(packed)) {
+            out.buffer(null);
+            return;
+        }
+        int from = Znode.dataFrom(packed);
+        int end = from + Znode.dataLength(packed);
+        out.int32(end - from);
+        for (; end - from > PIECE_BYTES; from += PIECE_BYTES) {
+            out.raw(packed, from, PIECE_BYTES);
+            written.run();
+        }
+        out.raw(packed, from, end - from);
     }
 
     /** Walks over all znodes, and returns the subtrees that take the most heap. See {@link SubtreeSizes}. */

@@ -172,10 +172,9 @@ final class Znodes {
                 pzxid(n));
     }
 
-    /** Data, id of the ACL, and {@link #persisted}. */
+    /** What follows the data in a snapshot: the id of the ACL, and {@link #persisted}. */
     void writePersisted(int n, WireOutput out) {
         byte[] packed = packed(n);
-        writeData(packed, out);
         out.int64(Znode.aclId(packed));
         out.int64(Znode.czxid(packed)).int64(Znode.mzxid(packed));
         out.int64(Znode.ctime(packed)).int64(Znode.mtime(packed));

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.paddock.common.Path;
+import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +134,27 @@ class ReadOnceTest {
 
             assertThat(written[0]).isEqualTo(tree.size());
         }
+    }
+
+    @Test
+    void longDataIsNotCopiedAsAWhole() {
+        byte[] data = new byte[7_000_000];
+        new SplittableRandom(1).nextBytes(data);
+        tree.setData(tree.find(Path.ROOT), data, 1, 500, 2);
+        WireOutput buffer = new WireOutput();
+        WireOutput file = new WireOutput();
+
+        try (TreeCapture capture = tree.capture()) {
+            capture.writeNodes(buffer, () -> {
+                file.raw(buffer.array(), 0, buffer.size());
+                buffer.clear();
+            });
+        }
+
+        assertThat(buffer.array().length).isLessThan(data.length / 3);
+        WireInput root = new WireInput(file.toByteArray());
+        assertThat(root.buffer()).isEmpty();
+        assertThat(Arrays.mismatch(root.buffer(), data)).isEqualTo(-1);
     }
 
     @Test

@@ -31,6 +31,9 @@ public final class RecentTxns {
     /** What is sent of a transaction besides its payload: the heads of its PROPOSAL and of its COMMIT. */
     private static final int SENT_BYTES = 40;
 
+    /** No request is longer with the default {@code jute.maxbuffer}. */
+    private static final int USUAL_BYTES_MAX = 2 << 20;
+
     private final int least;
     private final long bytesMax;
     private final long bytesMost;
@@ -130,7 +133,12 @@ public final class RecentTxns {
     private boolean isTooMuch() {
         long bytes = heapBytes + (long) size() * ENTRY_BYTES;
         return size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
-                || size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless);
+                || size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless || endsWithHugeTransaction());
+    }
+
+    /** The next request of that size needs contiguous heap for several copies. Learners get the dropped transactions from the log. */
+    private boolean endsWithHugeTransaction() {
+        return payload(size() - 1).length > Math.max(USUAL_BYTES_MAX, bytesMost / 3);
     }
 
     private long bytesToSend() {

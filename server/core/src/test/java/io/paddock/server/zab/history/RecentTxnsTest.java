@@ -8,6 +8,7 @@ import io.paddock.server.zab.Zab;
 import io.paddock.server.zab.peer.Lack;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -206,6 +207,14 @@ class RecentTxnsTest {
         RecentTxns recent = new RecentTxns(1, 0, Zab.txns(1, 2, 3, z("1.1"), z("1.2")));
         assertThat(recent.lackOf(2, z("1.2"))).isNull();
         assertThat(recent.lackOf(-1, z("1.2"))).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16,5,2", "16,7,1", "5,2,2"})
+    void aHugeTransactionIsKeptWithoutOlderOnes(long limitMb, int transactionMb, int kept) {
+        RecentTxns recent = new RecentTxns(500, 0, limitMb << 20, 0, Zab.txns(1));
+        recent.add(Proposal.toBeSent(Arrays.copyOf(Zab.txn(2).payload(), transactionMb << 20)));
+        assertThat(recent.size()).isEqualTo(kept);
     }
 
     private static RecentTxns of(int least, long bytesMax, int transactions) {
