@@ -2,9 +2,11 @@ package io.paddock.client;
 
 import io.paddock.common.login.JaasLogin;
 import io.paddock.common.login.JaasSection;
+import io.paddock.common.login.SaslFailure;
 import io.paddock.common.login.SaslInitiator;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -115,8 +117,30 @@ public final class SaslLogin {
         String principal = serverPrincipal;
         if (principal == null && current.isKerberos()) {
             principal = service + "/" + hostOf(server);
+            if (officialHostNames
+                    && !server.isUnresolved()
+                    && server.getAddress().isLoopbackAddress()) {
+                principal = localPrincipal(current, principal);
+            }
         }
         return SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, principal);
+    }
+
+    /** Few KDCs have a principal for localhost. Without one, a server on this machine has that of the machine's name. */
+    private String localPrincipal(JaasLogin current, String ofLoopback) throws SaslException {
+        try {
+            SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, ofLoopback).first();
+            return ofLoopback;
+        } catch (SaslException failure) {
+            if (SaslFailure.isUnknownServer(failure)) {
+                try {
+                    return service + "/" + InetAddress.getLocalHost().getCanonicalHostName();
+                } catch (UnknownHostException e) {
+                    failure.addSuppressed(e);
+                }
+            }
+            throw failure;
+        }
     }
 
     private synchronized JaasLogin login() throws LoginException {

@@ -10,6 +10,9 @@ public final class SaslFailure {
     private static final int SHOWN_MAX = 80;
     private static final int REASON_MAX = 300;
 
+    /** The JDK exports neither a type nor a code for this error of the KDC. */
+    private static final String UNKNOWN_SERVER = "Server not found in Kerberos database";
+
     private static final Pattern OF_KERBEROS = Pattern.compile("\\(Mechanism level: (.*)\\)$");
 
     private SaslFailure() {}
@@ -25,10 +28,15 @@ public final class SaslFailure {
         return cut(kerberos.find() ? kerberos.group(1) : reason, REASON_MAX) + hint(reason);
     }
 
+    /** True if the KDC does not know the server's principal. */
+    public static boolean isUnknownServer(Throwable failure) {
+        return reason(failure).contains(UNKNOWN_SERVER);
+    }
+
     private static String hint(String reason) {
         if (reason.contains("Clock skew")) {
             return ": the clocks of the two machines differ by more than Kerberos allows; synchronize them with NTP";
-        } else if (reason.contains("Server not found in Kerberos database")) {
+        } else if (reason.contains(UNKNOWN_SERVER)) {
             return ": the KDC does not know the server's principal; check its name and host";
         } else if (reason.contains("Failed to find any Kerberos tgt")) {
             return ": there is no Kerberos ticket; run kinit or use a keytab (useKeyTab=true)";

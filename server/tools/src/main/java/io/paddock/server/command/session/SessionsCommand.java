@@ -39,6 +39,9 @@ public final class SessionsCommand implements Subcommand {
     @Option(names = "--limit", paramLabel = "N", description = "The number of sessions to show; default: 50.")
     int limit = 50;
 
+    @Option(names = "--paths", description = "List the busiest paths instead.")
+    boolean paths;
+
     @Option(names = "--json", description = "Print JSON.")
     boolean json;
 
@@ -69,6 +72,9 @@ public final class SessionsCommand implements Subcommand {
             throw new UsageError("--limit is " + limit + "; expected 1 to " + SessionCommands.LIMIT_MAX + ".");
         }
         Members members = servers.members(terminal);
+        if (paths) {
+            return BusyPaths.print(terminal, members, limit, json);
+        }
         List<Response> responses = Parallel.map(
                 members.list(),
                 RESPONSE_LIMIT,

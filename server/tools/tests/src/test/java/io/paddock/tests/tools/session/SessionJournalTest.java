@@ -154,6 +154,11 @@ class SessionJournalTest {
                     .as("the busiest client")
                     .contains(SessionId.text(id), "digest:alice");
             assertThat(clients.out()).contains("sasl:bob", "x509:CN=app");
+            assertThat(Run.paddock("sessions", "--paths", "--server", address).out())
+                    .containsPattern("(?m)\\d +/( and below)?$");
+            assertThat(Run.paddock("sessions", "--paths", "--json", "--server", address)
+                            .out())
+                    .contains("\"/\"", "ms_per_second");
             for (String shown : List.of(clients.out(), Run.session(id, address).out())) {
                 assertThat(shown).contains("\\u001b[2J\\u000a").doesNotContain("\u001b", "\u202e");
                 assertThat(shown + journalText()).doesNotContain("secret", hashOf("alice:digest-secret"));
