@@ -33,9 +33,11 @@ def pack(distribution: Path, directory: Path) -> Path:
     return path
 
 
-def install_server(host: Host, archive: Path) -> None:
+def install_server(host: Host, server: Server, archive: Path) -> None:
     os.link(archive, host.root / "root" / archive.name)
     host.run(install_commands() + "chmod 700 /etc/paddock\ninstall -d -o paddock -g paddock -m 700 /backups", user="root")
+    if server.disk_mb:
+        host.run(f"mount -t tmpfs -o size={server.disk_mb}m,mode=700,uid=paddock,gid=paddock tmpfs /var/lib/paddock", user="root")
 
 
 def install_client(host: Host, archive: Path) -> None:

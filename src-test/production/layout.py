@@ -17,6 +17,8 @@ class Server:
     """The host is installed and has credentials, but is not a member and runs no server."""
     name_on_loopback: bool = False
     """The host resolves its own name to 127.0.1.1, as Debian does."""
+    disk_mb: int = 0
+    """Puts the data on a tmpfs of this size."""
     settings: dict[str, str] = field(default_factory=dict)
 
     @property

@@ -14,13 +14,13 @@ def text(page: str) -> str:
     return (DOCS / page).read_text(encoding="utf-8")
 
 
-def blocks(page: str) -> list[str]:
-    return [textwrap.dedent(body) for body in re.findall(r"^ *```\w*\n(.*?)^ *```$", text(page), re.MULTILINE | re.DOTALL)]
+def blocks(markdown: str) -> list[str]:
+    return [textwrap.dedent(body) for body in re.findall(r"^ *```\w*\n(.*?)^ *```$", markdown, re.MULTILINE | re.DOTALL)]
 
 
 def block(page: str, containing: str) -> str:
     """Returns the first code block with the given text."""
-    for each in blocks(page):
+    for each in blocks(text(page)):
         if containing in each:
             return each
     raise Failure(f"docs/{page} has no code block with '{containing}'. Change src-test/production to match the page.")

@@ -176,7 +176,7 @@ class Ensemble:
         common = installation.common_settings(self.security) | installation.super_digest(self["operator"])
         for server in self.layout.servers:
             host = self[server.name]
-            installation.install_server(host, archive)
+            installation.install_server(host, server, archive)
             installation.configure_server(host, server, self.layout, common)
             host.write("conf/super.auth", f"digest super:{installation.SUPER_PASSWORD}\n")
             self.security.equip_server(host)

@@ -5,7 +5,7 @@ import re
 import manual
 from host import Host
 from layout import DOMAIN
-from results import wait_until
+from results import expect, wait_until
 
 TLS = "security/tls.md"
 AUTHENTICATION = "security/authentication.md"
@@ -125,7 +125,9 @@ class Kerberos(QuorumTls):
     def settings(self) -> dict[str, str]:
         names = ("enableSasl", "learnerRequireSasl", "serverRequireSasl", "kerberos.servicePrincipal")
         quorum = manual.inline_settings(AUTHENTICATION, *(f"quorum.auth.{name}" for name in names))
-        return super().settings() | quorum | manual.settings(AUTHENTICATION, "enforce.auth.enabled") | {"superUser": f"admin@{REALM}"}
+        super_user = f"superUser=admin@{REALM}"
+        expect(super_user in manual.text(AUTHENTICATION), f"docs/{AUTHENTICATION} no longer has {super_user}")
+        return super().settings() | quorum | manual.settings(AUTHENTICATION, "enforce.auth.enabled") | dict([super_user.split("=")])
 
     def equip_server(self, host: Host) -> None:
         """The server's user has a ticket of the super user, as when an operator works on that host."""

@@ -91,6 +91,17 @@ STEPS = [
         ("src-test/kubernetes/", "deploy/", "docs/deploy/kubernetes.md", "docs/deploy/bitnami.md"),
         root=True,
     ),
+    Step(
+        "production-self-test",
+        "python3 src-test/production/test_harness.py",
+        ("src-test/production/",),
+        programs=(("ip", "iproute2"), ("ping", "iputils-ping")),
+        root=True,
+    ),
+    *(
+        Step(f"production-{mode}", f"{BUILD} && src-test/production/check --mode {mode}", ("src-test/production/", "docs/"), root=True)
+        for mode in ("tls", "kerberos")
+    ),
     Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
     maven("large-console", "server/node/tests", "ConsoleMillionChildren", "-Dconsole.million=true", programs=BROWSER),
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),

@@ -1,0 +1,31 @@
+"""The parts of the check, in the order in which they run."""
+
+from part import Part
+from parts import backups, clients, corruption, coverage, health, history, maintenance, membership, outages, performance, refusals, space
+
+PARTS: list[Part] = [
+    Part("status", health.status, ("status",)),
+    Part("doctor", health.doctor, ("doctor",)),
+    Part("shell", clients.shell, ("shell", "completion")),
+    Part("refusals", refusals.only_the_super_user_is_admitted),
+    Part("history", history.diffs, ("history",)),
+    Part("deleted-by-mistake", history.deleted_by_mistake, ("history", "restore-subtree"), "deleted-by-mistake"),
+    Part("client-problems", clients.client_problems, ("session", "sessions"), "client-problems"),
+    Part("drain", maintenance.drain, ("drain", "undrain")),
+    Part("rebalance", maintenance.rebalance, ("transfer", "shed")),
+    Part("certificate-expiry", maintenance.certificate_expiry, (), "certificate-expiry"),
+    Part("overload", performance.overload, (), "overload"),
+    Part("slow-writes", performance.slow_writes, (), "slow-writes"),
+    Part("backup-too-old", backups.backup_too_old, ("backup",), "backup-too-old"),
+    Part("member", membership.join_and_leave, ("member",)),
+    Part("standalone", membership.standalone, ("init", "run")),
+    Part("demo", membership.demo, ("demo",)),
+    Part("heap-full", space.heap_full, ("restart", "snapshot"), "heap-full", fails_requests=True),
+    Part("disk-full", space.disk_full, ("purge",), "disk-full", fails_requests=True),
+    Part("corrupt-data", corruption.corrupt_data, ("stop", "inspect", "log"), "corrupt-data"),
+    Part("server-down", outages.server_down, ("start",), "server-down", fails_requests=True),
+    Part("repeated-elections", outages.repeated_elections, (), "repeated-elections", fails_requests=True),
+    Part("no-quorum", outages.no_quorum, (), "no-quorum#Diagnose quorum loss", ends_sessions=True),
+    Part("restore", backups.restore_ensemble, ("backup",), ends_sessions=True),
+    Part("coverage", lambda ensemble: coverage.nothing_is_left_out(ensemble, PARTS)),
+]
