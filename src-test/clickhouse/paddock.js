@@ -48,4 +48,4 @@ async function start(home, directory, extensions) {
   return { port, stop: () => server.kill() && once(server, 'exit') };
 }
 
-module.exports = { eventually, metric, start };
+module.exports = { eventually, freePort, metric, start };

@@ -76,7 +76,7 @@ STEPS = [
     Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), jdk=None),
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/")),
     Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",)),
-    Step("clickhouse", f"{BUILD} && src-test/clickhouse/run", ("src-test/clickhouse/",)),
+    Step("clickhouse", f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore", ("src-test/clickhouse/",)),
     Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING),
     Step(
         "packages-install",

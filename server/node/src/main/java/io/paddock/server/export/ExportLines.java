@@ -3,6 +3,7 @@ package io.paddock.server.export;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.common.Acl;
+import io.paddock.server.tree.EphemeralOwner;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -17,8 +18,9 @@ public final class ExportLines {
 
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    /** The part of a znode's stat that the file records. */
-    public record Metadata(long mzxid, int aclVersion, long ctime, long mtime, boolean ephemeral) {}
+    /** The part of a znode's stat that the file records. For the owner, see {@link EphemeralOwner}. */
+    public record Metadata(
+            long mzxid, int aclVersion, long ctime, long mtime, int dataVersion, int nextSequence, long owner) {}
 
     private interface Fields {
         void write(JsonGenerator json) throws IOException;
@@ -28,9 +30,20 @@ public final class ExportLines {
 
     /** Returns the first line, which names the absolute path of the exported subtree. */
     public static String header(String root) {
+        return header(root, 0, Long.MAX_VALUE);
+    }
+
+    /** Also records the sequence counter of the root's parent unless it is 0, and the zxid before a gap in the history unless it is the highest long. */
+    static String header(String root, int parentSequence, long gapAfterZxid) {
         return line(json -> {
             json.writeNumberField("export", 1);
             json.writeStringField("root", root);
+            if (parentSequence != 0) {
+                json.writeNumberField("parentSequence", parentSequence);
+            }
+            if (gapAfterZxid != Long.MAX_VALUE) {
+                json.writeStringField("gapAfter", "0x" + Long.toHexString(gapAfterZxid));
+            }
         });
     }
 
@@ -48,7 +61,13 @@ public final class ExportLines {
             json.writeNumberField("aclVersion", metadata.aclVersion);
             json.writeNumberField("ctime", metadata.ctime);
             json.writeNumberField("mtime", metadata.mtime);
-            if (metadata.ephemeral) {
+            json.writeNumberField("dataVersion", metadata.dataVersion);
+            json.writeNumberField("nextSequence", metadata.nextSequence);
+            if (EphemeralOwner.isContainer(metadata.owner)) {
+                json.writeBooleanField("isContainer", true);
+            } else if (EphemeralOwner.isTtl(metadata.owner)) {
+                json.writeNumberField("ttlMs", EphemeralOwner.ttlMs(metadata.owner));
+            } else if (EphemeralOwner.isSession(metadata.owner)) {
                 json.writeBooleanField("ephemeral", true);
             }
             json.writeArrayFieldStart("acl");

@@ -2,7 +2,6 @@ package io.paddock.server.export;
 
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
-import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
@@ -42,15 +41,25 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
 
     /** Writes the subtree of an existing znode, closes the stream, and returns the number of znodes. */
     public static int writeFile(Tree tree, Path path, OutputStream out) throws IOException {
+        return writeFile(tree, path, Long.MAX_VALUE, out);
+    }
+
+    /** The same for a tree from a history, which may have a gap as in {@link #write}. */
+    public static int writeFile(Tree tree, Path path, long gapAfterZxid, OutputStream out) throws IOException {
         try (OutputStream buffered = new BufferedOutputStream(out)) {
-            return write(tree, path, line -> buffered.write(encode(line)));
+            return write(tree, path, gapAfterZxid, line -> buffered.write(encode(line)));
         }
     }
 
-    /** Writes the subtree of an existing znode, and returns the number of znodes. */
-    public static int write(Tree tree, Path path, Lines out) throws IOException {
+    /**
+     * Writes the subtree of an existing znode, and returns the number of znodes.
+     *
+     * @param gapAfterZxid the tree's numbers may be too low, because transactions after this one are missing; {@link Long#MAX_VALUE} if none are
+     */
+    public static int write(Tree tree, Path path, long gapAfterZxid, Lines out) throws IOException {
         try (TreeCapture capture = tree.capture()) {
-            out.accept(ExportLines.header(path.isRoot() ? "/" : path.toString()));
+            int parentSequence = path.isRoot() ? 0 : tree.cversion(tree.find(path.parent()));
+            out.accept(ExportLines.header(path.isRoot() ? "/" : path.toString(), parentSequence, gapAfterZxid));
             byte[] root = path.isRoot() ? new byte[0] : path.utf8();
             SubtreeExport export = new SubtreeExport(root, capture.acls(), out);
             capture.forEach(export);
@@ -75,7 +84,9 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
                         stat.aversion(),
                         stat.ctime(),
                         stat.mtime(),
-                        EphemeralOwner.isSession(stat.ephemeralOwner())),
+                        stat.version(),
+                        stat.cversion(),
+                        stat.ephemeralOwner()),
                 aclId == -1 ? Acl.OPEN : acls.get(aclId));
         try {
             out.accept(line);

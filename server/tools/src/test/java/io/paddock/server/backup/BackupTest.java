@@ -527,9 +527,10 @@ class BackupTest {
         java.nio.file.Path file = folder.resolve("part.jsonl");
         assertThat(call(target, "", "export", backups, "/n2", file).out()).startsWith("Wrote 1 znodes of 0x3, ");
         assertThat(Files.readString(file))
-                .isEqualTo("{\"export\":1,\"root\":\"/n2\"}\n"
+                .isEqualTo("{\"export\":1,\"root\":\"/n2\",\"parentSequence\":3}\n"
                         + "{\"path\":\"/\",\"data\":\"data 2\",\"mzxid\":\"0x2\",\"aclVersion\":0,\"ctime\":1767225601000,"
-                        + "\"mtime\":1767225601000,\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]}\n");
+                        + "\"mtime\":1767225601000,\"dataVersion\":0,\"nextSequence\":0,"
+                        + "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]}\n");
         assertThat(call(target, "", "export", backups, "/n2", file).err()).isEqualTo(file + " exists already.\n");
         assertThat(call(target, "", "export", backups, "/nix", folder.resolve("more"))
                         .err())

@@ -16,6 +16,7 @@ import io.paddock.common.protocol.KeeperFeature;
 import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.SetData;
@@ -72,6 +73,9 @@ class KeeperEnsembleTest {
             assertThat(ensemble.mode(3)).isEqualTo("follower");
             // A raw client sends no pings, so the first session may not outlast that start.
             try (RawClient client = RawClient.session(ensemble.server(1).port())) {
+                assertThat(call(client, new RaiseVersions(Path.ROOT, 7_000_000, 40))
+                                .err())
+                        .isZero();
                 flags(client); // Switches the session to Keeper's dialect.
                 for (int batch = 0; batch < 5; batch++) {
                     workload.send(client, 200);
@@ -111,7 +115,7 @@ class KeeperEnsembleTest {
     }
 
     /** The highest ID wins an election, unless another server has a transaction that is still on its way to it. */
-    private static void makeThirdLead(TestEnsemble ensemble) throws IOException {
+    static void makeThirdLead(TestEnsemble ensemble) throws IOException {
         for (int elections = 0; elections < 5 && ensemble.leader() != 3; elections++) {
             ensemble.server(ensemble.leader()).kill();
             eventually(LIMIT, () -> assertThat(ensemble.sids()).anyMatch(sid -> "leader".equals(ensemble.mode(sid))));
@@ -181,6 +185,8 @@ class KeeperEnsembleTest {
 
     private static void expectOnlyReads(TestEnsemble ensemble) throws IOException {
         try (RawClient client = RawClient.session(ensemble.server(1).port())) {
+            assertThat(call(client, new RaiseVersions(Path.ROOT, 0, 50)).err())
+                    .isEqualTo(ErrorCode.UNIMPLEMENTED.code());
             assertThat(flags(client)).isEqualTo("c5b0");
             assertThat(call(client, new RemoveRecursive(Path.of("/0"), -1)).err())
                     .isEqualTo(ErrorCode.UNIMPLEMENTED.code());

@@ -9,10 +9,16 @@ import java.io.IOException;
  * The first line of an export, by which an import knows it: {@code {"export":1,"root":"/app"}}.
  *
  * @param root what was exported, as an absolute path
+ * @param parentSequence the sequence counter of the root's parent; 0 if unknown
+ * @param gapAfter the zxid after which the export's source lacked transactions, or null
  */
-record ExportHeader(String root) {
+record ExportHeader(String root, int parentSequence, String gapAfter) {
 
     private static final int VERSION = 1;
+
+    ExportHeader(String root) {
+        this(root, 0, null);
+    }
 
     String line() {
         return Json.line(json -> {
@@ -43,11 +49,15 @@ record ExportHeader(String root) {
         }
         Long version = null;
         String root = null;
+        int parentSequence = 0;
+        String gapAfter = null;
         JsonFields fields = new JsonFields(json);
         while (fields.next()) {
             switch (fields.name()) {
                 case "export" -> version = fields.number();
                 case "root" -> root = fields.path();
+                case "parentSequence" -> parentSequence = fields.int32();
+                case "gapAfter" -> gapAfter = fields.text("a zxid such as \"0x1f\"");
                 default -> fields.skip();
             }
         }
@@ -56,6 +66,6 @@ record ExportHeader(String root) {
         } else if (version != VERSION) {
             throw new IOException("\"export\" is " + version + "; this release reads only version " + VERSION);
         }
-        return new ExportHeader(root);
+        return new ExportHeader(root, parentSequence, gapAfter);
     }
 }

@@ -90,6 +90,7 @@ final class ExportRun {
             String relative = relative(path);
             ExportedNode node = content.isRead() ? null : earlier.take(relative, content.edition());
             if (node != null) {
+                node = node.withNumbersOf(content.children.stat()); // Children do not change the edition.
                 reused++;
             } else {
                 node = exported(
@@ -111,7 +112,12 @@ final class ExportRun {
         NodeData data = content.data();
         Edition edition = Edition.of(data.stat(), content.acl().stat());
         return new ExportedNode(
-                relative, data.data(), content.acl().acl(), edition, data.stat().ephemeralOwner() != 0);
+                        relative,
+                        data.data(),
+                        content.acl().acl(),
+                        edition,
+                        data.stat().ephemeralOwner() != 0)
+                .withNumbersOf(data.stat());
     }
 
     private String relative(String path) {

@@ -2,11 +2,13 @@ package io.paddock.client.cli.subtree;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.paddock.client.NewNode;
 import io.paddock.client.cli.output.Hex;
 import io.paddock.client.cli.output.Json;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.Stat;
+import io.paddock.common.protocol.RaiseVersions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -28,8 +30,19 @@ import java.util.regex.Pattern;
  * @param acl in the order of the server
  * @param edition of data and list; null in a file that does not say, or not all of it
  * @param ephemeral true if it belonged to a session; it is kept for readers, not for imports
+ * @param numbers null in a file that has none
+ * @param container only exports from files show this and the TTL, so the shell writes neither
+ * @param ttlMs 0 for none
  */
-record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, boolean ephemeral) {
+record ExportedNode(
+        String path,
+        byte[] data,
+        List<Acl> acl,
+        Edition edition,
+        boolean ephemeral,
+        Numbers numbers,
+        boolean container,
+        long ttlMs) {
 
     private static final String ACL_EXAMPLE = "a list such as [{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]";
     private static final List<String> SCHEMES = List.of("world", "auth", "digest", "ip", "sasl", "x509");
@@ -51,6 +64,23 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         static Edition of(Stat data, Stat acl) {
             return new Edition(data.mzxid(), acl.aversion(), data.ctime(), data.mtime());
         }
+    }
+
+    /** The numbers from which a znode continues. */
+    record Numbers(int nextSequence, int dataVersion) {
+        static final Numbers NEW = new Numbers(0, 0);
+
+        static Numbers of(Stat stat) {
+            return new Numbers(RaiseVersions.nextSequenceOf(stat), stat.version());
+        }
+    }
+
+    ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, boolean ephemeral) {
+        this(path, data, acl, edition, ephemeral, null, false, 0);
+    }
+
+    ExportedNode withNumbersOf(Stat stat) {
+        return new ExportedNode(path, data, acl, edition, ephemeral, Numbers.of(stat), container, ttlMs);
     }
 
     /** True if the server hides a password of the list: what it shows is no list that could be set. */
@@ -78,6 +108,10 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
                 json.writeNumberField("aclVersion", edition.aclVersion);
                 json.writeNumberField("ctime", edition.ctime);
                 json.writeNumberField("mtime", edition.mtime);
+            }
+            if (numbers != null) {
+                json.writeNumberField("dataVersion", numbers.dataVersion);
+                json.writeNumberField("nextSequence", numbers.nextSequence);
             }
             if (ephemeral) {
                 json.writeBooleanField("ephemeral", true);
@@ -113,6 +147,9 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         Long ctime = null;
         Long mtime = null;
         boolean ephemeral = false;
+        Numbers numbers = null;
+        boolean container = false;
+        long ttlMs = 0;
         List<Acl> acl = null;
         require(json.currentToken() == JsonToken.START_OBJECT, "expected a JSON object");
         JsonFields fields = new JsonFields(json);
@@ -129,6 +166,10 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
                 case "ctime" -> ctime = fields.time();
                 case "mtime" -> mtime = fields.time();
                 case "ephemeral" -> ephemeral = fields.bool();
+                case "dataVersion" -> numbers = new Numbers(numbers == null ? 0 : numbers.nextSequence, fields.int32());
+                case "nextSequence" -> numbers = new Numbers(fields.int32(), numbers == null ? 0 : numbers.dataVersion);
+                case "isContainer" -> container = fields.bool();
+                case "ttlMs" -> ttlMs = fields.number(0, NewNode.TTL_MAX.toMillis());
                 case "acl" -> acl = readAcl(json, fields);
                 default -> fields.skip(currentLine.getAsInt());
             }
@@ -136,7 +177,9 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         fields.rejectMisspellings("data", "encoding", "ephemeral");
         require(path != null, "\"path\" is missing");
         require(acl != null, "\"acl\" is missing; expected " + ACL_EXAMPLE);
-        return new ExportedNode(path, bytes(data, base64), acl, edition(mzxid, aclVersion, ctime, mtime), ephemeral);
+        require(!container || ttlMs == 0, "a container cannot have \"ttlMs\"; remove it or \"isContainer\"");
+        Edition edition = edition(mzxid, aclVersion, ctime, mtime);
+        return new ExportedNode(path, bytes(data, base64), acl, edition, ephemeral, numbers, container, ttlMs);
     }
 
     private static boolean readIsBase64(JsonFields fields) throws IOException {

@@ -5,13 +5,15 @@ import io.paddock.client.cli.output.Message;
 /** What came of the lines of an import: each znode counts once. Owned by the thread that imports. */
 final class ImportCounts {
 
-    private static final int TOLD_MAX = 20;
+    static final int TOLD_MAX = 20;
 
     long created;
     long replaced;
     long same;
     long ephemerals;
     long failures;
+    long numberWarnings;
+    boolean lacksNumbers;
 
     /** Changes that were on their way when the import ended too early, and are not known to have happened. */
     long unanswered;

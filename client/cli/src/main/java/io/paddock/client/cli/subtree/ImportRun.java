@@ -5,15 +5,20 @@ import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.subtree.ExportedNode.Numbers;
 import io.paddock.client.compound.RequestWindow;
+import io.paddock.client.compound.Retry;
+import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Stat;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -36,6 +41,7 @@ final class ImportRun {
     private final Client client;
     private final RequestWindow window;
     private final SequenceCounters counters;
+    private final ImportedNumbers numbers;
     private final Output output;
     private final String root;
     private final boolean overwrite;
@@ -53,11 +59,14 @@ final class ImportRun {
     /** What is not created, and so what is below it cannot be; null for nothing. */
     private String leftOut;
 
+    /** Null until the server has responded to the create of a TTL znode. */
+    private Boolean ttlsEnabled;
+
     /** What the export says of a znode, and what is there now. */
     private record Line(String path, ExportedNode wanted, CompletableFuture<Existing> existing) {}
 
     /** How a znode compares with its line, and the versions that were compared. */
-    private record Existing(boolean sameData, int version, boolean sameAcl, int aclVersion) {}
+    private record Existing(boolean sameData, Numbers numbers, boolean sameAcl, int aclVersion) {}
 
     /** A change on its way. */
     private record Write(
@@ -67,6 +76,7 @@ final class ImportRun {
         this.client = client;
         this.window = new RequestWindow(client);
         this.counters = new SequenceCounters(client, window);
+        this.numbers = new ImportedNumbers(client, window, counters, dry, this::warnOfNumbers);
         this.output = output;
         this.root = root;
         this.overwrite = overwrite;
@@ -82,16 +92,21 @@ final class ImportRun {
         Progress progress = new Progress(output, "import");
         long znodes = 0;
         try (window) {
+            takeHeader(file.header());
             for (ExportedNode node = file.next(); node != null; node = file.next()) {
                 read(node);
-                if (counters.isFull()) {
-                    finish();
+                if (counters.isFull() || numbers.isFull()) {
+                    finish(destinationOf(node.path()));
                 } else if (lines.size() >= BATCH || batchBytes >= BATCH_BYTES) {
                     decide();
                 }
                 progress.show(file.position(), fileBytes, ++znodes);
             }
-            finish();
+            finish(null);
+            if (!dry && counts.numberWarnings > ImportCounts.TOLD_MAX) {
+                output.error("... and " + (counts.numberWarnings - ImportCounts.TOLD_MAX)
+                        + " more numbers can repeat. A preview lists all.");
+            }
         } finally {
             progress.end();
         }
@@ -109,9 +124,21 @@ final class ImportRun {
         writes.clear();
     }
 
-    private void finish() throws InterruptedException {
+    private void takeHeader(ExportHeader header) throws InterruptedException {
+        if (header.gapAfter() != null) {
+            warnOfNumbers("The source lacks transactions after zxid " + JsonFields.quote(header.gapAfter())
+                    + ", so the znodes in " + root
+                    + " can repeat the numbers of those. Try another server, or a backup.");
+        }
+        if (header.parentSequence() != 0 && header.root().equals(root)) {
+            numbers.noteParentOf(root, header.parentSequence());
+        }
+    }
+
+    private void finish(String unfinished) throws InterruptedException {
         decide();
         settle(0);
+        numbers.raiseAll(unfinished);
         for (SequenceCounters.Advance advance : counters.advanceAll()) {
             writes.add(new Write(
                     advance.result(),
@@ -135,6 +162,7 @@ final class ImportRun {
 
     private void read(ExportedNode wanted) throws InterruptedException {
         String path = destinationOf(wanted.path());
+        counts.lacksNumbers |= wanted.numbers() == null;
         if (wanted.ephemeral()) {
             counts.ephemerals++;
         } else {
@@ -170,7 +198,7 @@ final class ImportRun {
                     window.acl(path),
                     (same, acl) -> new Existing(
                             same,
-                            stat.version(),
+                            Numbers.of(stat),
                             acl.acl().equals(wanted.acl()),
                             acl.stat().aversion()));
         });
@@ -206,13 +234,39 @@ final class ImportRun {
         } else if (dry) {
             counts.created++;
             preview.onWrite(line.path, false);
+            numbers.onPlannedCreate(line.path);
+            note(line, Numbers.NEW, true, line.wanted.acl());
         } else {
-            NewNode node =
-                    NewNode.persistent(line.path).data(line.wanted.data()).acl(line.wanted.acl());
-            write(
-                    line,
-                    window.send(bytesOf(line.path, line.wanted), () -> client.create(node)),
-                    () -> counts.created++);
+            write(line, sendCreate(line), () -> counts.created++);
+            note(line, Numbers.NEW, true, line.wanted.acl());
+        }
+    }
+
+    /** Waits for the first TTL znode. If the server has TTLs disabled, it must be created again before its children. */
+    private CompletableFuture<?> sendCreate(Line line) throws InterruptedException {
+        ExportedNode wanted = line.wanted;
+        NewNode node = wanted.container() ? NewNode.container(line.path) : NewNode.persistent(line.path);
+        if (wanted.ttlMs() > 0 && Boolean.FALSE.equals(ttlsEnabled)) {
+            warn(line.path + " loses its TTL, because the server lacks extendedTypesEnabled=true.");
+        } else if (wanted.ttlMs() > 0) {
+            node = NewNode.ttl(line.path, Duration.ofMillis(wanted.ttlMs()));
+        }
+        NewNode filled = node.data(wanted.data()).acl(wanted.acl());
+        CompletableFuture<?> sent = window.send(bytesOf(line.path, wanted), () -> client.create(filled));
+        if (wanted.ttlMs() > 0 && ttlsEnabled == null) {
+            ttlsEnabled = client.blocking()
+                    .await(sent.handle(
+                            (done, failure) -> failure == null || !Retry.is(failure, ErrorCode.UNIMPLEMENTED)));
+            return ttlsEnabled ? sent : sendCreate(line);
+        }
+        return sent;
+    }
+
+    /** A znode that keeps other data keeps the version of that data. Its counter is raised all the same. */
+    private void note(Line line, Numbers current, boolean hasWantedData, List<Acl> acl) throws InterruptedException {
+        Numbers wanted = line.wanted.numbers();
+        if (wanted != null) {
+            numbers.note(line.path, hasWantedData ? wanted : new Numbers(wanted.nextSequence(), 0), current, acl);
         }
     }
 
@@ -220,6 +274,10 @@ final class ImportRun {
         Existing existing = client.blocking().await(line.existing);
         boolean sameData = existing.sameData;
         boolean sameAcl = existing.sameAcl;
+        boolean replaces = overwrite && (sameAcl || !line.wanted.isMasked());
+        int version = existing.numbers.dataVersion() + (replaces && !sameData ? 1 : 0);
+        Numbers afterwards = new Numbers(existing.numbers.nextSequence(), version);
+        note(line, afterwards, sameData || replaces, sameAcl || replaces ? line.wanted.acl() : null);
         if (sameData && sameAcl) {
             counts.same++;
         } else if (!overwrite) {
@@ -239,8 +297,9 @@ final class ImportRun {
     private void replace(Line line, Existing existing) throws InterruptedException {
         CompletableFuture<Stat> nothing = CompletableFuture.completedFuture(null);
         CompletableFuture<Stat> both = window.send(bytesOf(line.path, line.wanted), () -> {
-            CompletableFuture<Stat> first =
-                    existing.sameData ? nothing : client.setData(line.path, line.wanted.data(), existing.version);
+            CompletableFuture<Stat> first = existing.sameData
+                    ? nothing
+                    : client.setData(line.path, line.wanted.data(), existing.numbers.dataVersion());
             CompletableFuture<Stat> second =
                     existing.sameAcl ? nothing : client.setAcl(line.path, line.wanted.acl(), existing.aclVersion);
             return first.thenCombine(second, (one, other) -> one);
@@ -273,6 +332,13 @@ final class ImportRun {
     private void fail(String why) {
         counts.failures++;
         warn(why);
+    }
+
+    /** A dry run names every znode. */
+    private void warnOfNumbers(String why) {
+        if (++counts.numberWarnings <= ImportCounts.TOLD_MAX || dry) {
+            output.error(why);
+        }
     }
 
     private void warn(String why) {

@@ -118,7 +118,7 @@ final class JsonFields {
         return (int) number(Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    private long number(long min, long max) throws IOException {
+    long number(long min, long max) throws IOException {
         if (!json.currentToken().isNumeric() || json.getDoubleValue() % 1 != 0) {
             throw invalid("a whole number");
         }

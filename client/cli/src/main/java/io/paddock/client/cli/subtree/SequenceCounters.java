@@ -6,7 +6,7 @@ import io.paddock.client.Transaction;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Steps;
 import io.paddock.common.Acl;
-import io.paddock.common.Stat;
+import io.paddock.common.protocol.RaiseVersions;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * Advances the sequence counters of imported parents past the numbers of their children. Otherwise a sequential create would repeat an imported
  * name and fail. It would fail for ever, because a failed create does not advance the counter.
  *
- * <p>No request sets a counter, and only the creation of a child advances it. So transactions create and delete a child, once per step. The
+ * <p>This works on every server, and for files without counters: transactions create and delete a child, once per step. The
  * console's {@code sequence.js} has the same rules.
  *
  * <p>Owned by the thread that imports.
@@ -88,7 +88,7 @@ final class SequenceCounters {
                 result.complete(Optional.empty()); // The import has reported why the parent is missing.
                 return;
             }
-            long counter = counterOf(stat.get());
+            long counter = RaiseVersions.nextSequenceOf(stat.get());
             long target = counter;
             long names = 0;
             Optional<String> warning = Optional.empty();
@@ -106,17 +106,19 @@ final class SequenceCounters {
         return result;
     }
 
-    /** {@code cversion} counts creations and deletions, and {@code numChildren} is their difference. */
-    private static long counterOf(Stat parent) {
-        return Integer.toUnsignedLong(parent.cversion() + parent.numChildren()) / 2;
+    /** Advances one counter by this many steps. */
+    CompletableFuture<Optional<String>> advanceBy(String parent, int steps) {
+        Steps<Optional<String>> result = new Steps<>(client);
+        step(parent, steps, Optional.empty(), result);
+        return result;
     }
 
     private static String warning(String parent, long counter, int number) {
         return String.format(
                 Locale.ROOT,
                 "The sequence counter of %s is %d, too far below the imported number %010d to advance it. create -s gives"
-                        + " names that sort before that znode, and fails if it reaches its name. Only the restore of a"
-                        + " whole backup keeps such a counter.",
+                        + " names that sort before that znode, and fails if it reaches its name. Import a file that"
+                        + " has \"nextSequence\", while a Paddock server leads.",
                 parent,
                 counter,
                 number);

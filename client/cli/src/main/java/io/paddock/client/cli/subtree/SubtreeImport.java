@@ -23,8 +23,20 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
         void onWrite(String path, boolean replaces);
     }
 
-    /** Each znode of the export counts once. */
-    public record Counts(long created, long replaced, long same, long ephemerals, long refused) {}
+    /**
+     * Each znode of the export counts once in the first five numbers.
+     *
+     * @param numberWarnings the warnings about sequence counters and data versions that may stay too low
+     * @param lacksNumbers the export has no counters and versions
+     */
+    public record Counts(
+            long created,
+            long replaced,
+            long same,
+            long ephemerals,
+            long refused,
+            long numberWarnings,
+            boolean lacksNumbers) {}
 
     /** Writes nothing unless the whole export has arrived and is valid. */
     public Counts run(Export export, Preview preview) throws IOException, InterruptedException {
@@ -36,7 +48,14 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
                 run.take(reader, source.size());
             }
             ImportCounts counts = run.counts();
-            return new Counts(counts.created, counts.replaced, counts.same, counts.ephemerals, counts.failures);
+            return new Counts(
+                    counts.created,
+                    counts.replaced,
+                    counts.same,
+                    counts.ephemerals,
+                    counts.failures,
+                    counts.numberWarnings,
+                    counts.lacksNumbers);
         }
     }
 }

@@ -87,6 +87,16 @@ class ImportTest {
             assertThat(denied.err()).contains("create -s", "/app/kept", "Insufficient permission");
             assertThat(denied.exitCode()).isZero();
             assertThat(denied.out()).isEqualTo("Created 2, replaced 0, 0 are the same\n");
+
+            ShellOutcome numbered = importText(
+                    server,
+                    HEADER
+                            + line("/few", "null,\"nextSequence\":30,\"ttlMs\":5", 31)
+                            + line("/few/many", "null,\"nextSequence\":7000000,\"dataVersion\":9", 31));
+            assertThat(next(client, "/app/few")).isEqualTo("n-0000000030");
+            assertThat(next(client, "/app/few/many")).isEqualTo(apache ? "n-0000000000" : "n-0007000000");
+            assertThat(client.getData("/app/few/many").stat().version()).isEqualTo(apache ? 0 : 9);
+            assertThat(numbered.err()).contains("/app/few loses its TTL").hasLineCount(apache ? 3 : 1);
         }
     }
 

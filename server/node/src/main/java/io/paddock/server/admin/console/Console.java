@@ -231,7 +231,7 @@ public final class Console implements WebPages {
     private CompletableFuture<? extends Map<String, ?>> change(
             Visit visit, FullHttpRequest request, String question, Parameters parameters, Executor port) {
         byte[] body = ByteBufUtil.getBytes(request.content());
-        int bytesMax = question.equals("import") ? importBytesMax : dataBytesMax;
+        int bytesMax = question.equals("import") || question.equals("raise") ? importBytesMax : dataBytesMax;
         if (body.length > bytesMax) {
             throw Refusal.tooLarge("Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).");
         } else if (question.equals("login")) {
@@ -259,6 +259,7 @@ public final class Console implements WebPages {
                                 visit.requests(),
                                 parameters.text("overwrite", "").equals("true"))
                         .run(body);
+            case "raise" -> SequenceCounter.raiseAll(visit.requests(), body);
             case "sequence" ->
                 SequenceCounter.advance(
                         visit.requests(), parameters.path(), parameters.number("steps", 0), importBytesMax);

@@ -4,6 +4,7 @@ import io.paddock.common.Path;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.ServerReply.AclReply;
 import io.paddock.common.protocol.ServerReply.DataReply;
@@ -92,7 +93,13 @@ final class Export implements LineStream.Source {
                 : path.toString().substring(root.isRoot() ? 0 : root.toString().length());
         Stat stat = data.stat();
         ExportLines.Metadata metadata = new ExportLines.Metadata(
-                stat.mzxid(), acl.stat().aversion(), stat.ctime(), stat.mtime(), stat.ephemeralOwner() != 0);
+                stat.mzxid(),
+                acl.stat().aversion(),
+                stat.ctime(),
+                stat.mtime(),
+                stat.version(),
+                RaiseVersions.nextSequenceOf(stat),
+                stat.ephemeralOwner());
         return ExportLines.znode(relative, data.data(), metadata, acl.acl());
     }
 

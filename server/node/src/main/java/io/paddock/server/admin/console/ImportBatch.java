@@ -1,5 +1,6 @@
 package io.paddock.server.admin.console;
 
+import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Create;
@@ -31,9 +32,9 @@ import java.util.function.Supplier;
  */
 final class ImportBatch {
 
-    private static final int ZNODES_MAX = 128;
+    static final int ZNODES_MAX = 128;
 
-    /** The outcome is created, replaced, same or refused. Only the last has a reason. */
+    /** The outcome is created, replaced, same or refused. The reason of the first three is empty or a warning. */
     private record Result(String outcome, String reason) {
 
         static Result refused(String reason) {
@@ -61,12 +62,23 @@ final class ImportBatch {
 
     /** Returns one result per record. Throws a {@link Refusal}, and writes nothing, if any record is invalid. */
     CompletableFuture<Map<String, Object>> run(byte[] body) {
-        return Requests.all(decode(body).stream().map(this::plan).toList())
-                .thenCompose(steps -> Requests.all(steps.stream()
-                        .map(step -> step.get().exceptionally(ImportBatch::refused))
-                        .toList()))
+        List<Create> znodes = decode(body);
+        return Requests.all(znodes.stream().map(this::plan).toList())
+                .thenCompose(steps -> write(znodes, steps, new ArrayList<>()))
                 .thenApply(results ->
                         Map.of("results", results.stream().map(Result::fields).toList()));
+    }
+
+    /** Starts the remaining steps in order. It waits for a TTL znode, which may have to be created again before its children. */
+    private static CompletableFuture<List<Result>> write(
+            List<Create> znodes, List<Step> steps, List<CompletableFuture<Result>> started) {
+        for (int i = started.size(); i < steps.size(); i++) {
+            started.add(steps.get(i).get().exceptionally(ImportBatch::refused));
+            if (znodes.get(i).op() == OpCode.CREATE_TTL) {
+                return started.get(i).thenCompose(done -> write(znodes, steps, started));
+            }
+        }
+        return Requests.all(started);
     }
 
     private static List<Create> decode(byte[] body) {
@@ -77,10 +89,18 @@ final class ImportBatch {
                 Create znode = Create.read(OpCode.CREATE, in);
                 if (znodes.size() == ZNODES_MAX) {
                     throw Refusal.tooLarge("An import request is limited to " + ZNODES_MAX + " znodes.");
-                } else if (!znode.path().isValid() || znode.acl() == null || znode.flags() != 0) {
-                    throw new MalformedRecord("a znode needs a valid path, an ACL and the persistent mode");
+                } else if (!znode.path().isValid()
+                        || znode.acl() == null
+                        || znode.mode() == null
+                        || znode.mode().isEphemeral()
+                        || znode.mode().isSequential()) {
+                    throw new MalformedRecord(
+                            "a znode needs a valid path, an ACL and a persistent, container or TTL mode");
                 }
-                znodes.add(znode);
+                boolean hasTtl = znode.mode().isTtl();
+                OpCode op = hasTtl ? OpCode.CREATE_TTL : znode.flags() == 0 ? OpCode.CREATE : OpCode.CREATE_CONTAINER;
+                znodes.add(new Create(
+                        op, znode.path(), znode.data(), znode.acl(), znode.flags(), hasTtl ? in.int64() : 0));
             }
         } catch (MalformedRecord malformed) {
             throw Refusal.bad("The import request is malformed: " + malformed.getMessage() + ".");
@@ -113,7 +133,18 @@ final class ImportBatch {
     private CompletableFuture<Result> create(Create wanted) {
         return isMasked(wanted)
                 ? CompletableFuture.completedFuture(masked())
-                : tree.ask(wanted).thenApply(reply -> new Result("created", ""));
+                : tree.ask(wanted)
+                        .thenApply(reply -> new Result("created", ""))
+                        .exceptionallyCompose(
+                                failure -> Refusal.causeOf(failure).is(ErrorCode.UNIMPLEMENTED)
+                                        ? createWithoutTtl(wanted)
+                                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Result> createWithoutTtl(Create wanted) {
+        return tree.ask(new Create(OpCode.CREATE, wanted.path(), wanted.data(), wanted.acl(), CreateMode.PERSISTENT))
+                .thenApply(reply ->
+                        new Result("created", "It lost its TTL, because the server lacks extendedTypesEnabled=true."));
     }
 
     private CompletableFuture<Result> update(Create wanted, StatReply existing, boolean sameData, boolean sameAcl) {

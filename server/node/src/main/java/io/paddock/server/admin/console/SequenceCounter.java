@@ -12,15 +12,18 @@ import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiResult;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.ServerReply.MultiReply;
 import io.paddock.common.protocol.ServerReply.StatReply;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.common.wire.WireInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Advances the sequence counter of a znode after an import. No request sets a counter, so a transaction creates and deletes a child once per step. */
+/** Raises the numbers of imported znodes. Where that is refused, a transaction advances a counter by creating and deleting a child once per step. */
 final class SequenceCounter {
 
     private static final int TRANSACTION_BYTES = 128 << 10;
@@ -35,11 +38,47 @@ final class SequenceCounter {
         CompletableFuture<?> advanced = steps > 0
                 ? createAndDelete(tree, parent, steps, requestBytesMax)
                 : CompletableFuture.completedFuture(null);
-        return advanced.thenCompose(done -> tree.ask(new Exists(parent, false))).thenApply(reply -> {
-            // cversion counts creations and deletions, and numChildren is their difference.
+        return advanced.thenCompose(done -> tree.ask(new Exists(parent, false)))
+                .thenApply(reply -> Map.of("counter", RaiseVersions.nextSequenceOf(((StatReply) reply).stat())));
+    }
+
+    /** Takes {@link RaiseVersions} records, and returns for each why it failed, or an empty text. */
+    static CompletableFuture<Map<String, Object>> raiseAll(Requests tree, byte[] body) {
+        List<RaiseVersions> requests = new ArrayList<>();
+        WireInput in = new WireInput(body);
+        try {
+            while (in.remaining() > 0 && requests.size() < ImportBatch.ZNODES_MAX) {
+                requests.add(RaiseVersions.read(in));
+            }
+        } catch (MalformedRecord malformed) {
+            throw Refusal.bad("The request is malformed: " + malformed.getMessage() + ".");
+        }
+        if (in.remaining() > 0) {
+            throw Refusal.tooLarge("A request is limited to " + ImportBatch.ZNODES_MAX + " znodes.");
+        }
+        return Requests.all(requests.stream()
+                        .map(wanted -> raise(tree, wanted).exceptionally(SequenceCounter::reason))
+                        .toList())
+                .thenApply(reasons -> Map.of("reasons", reasons));
+    }
+
+    private static CompletableFuture<String> raise(Requests tree, RaiseVersions wanted) {
+        return tree.ask(new Exists(wanted.path(), false)).thenCompose(reply -> {
             Stat stat = ((StatReply) reply).stat();
-            return Map.of("counter", Integer.toUnsignedLong(stat.cversion() + stat.numChildren()) / 2);
+            boolean tooLow = RaiseVersions.isAbove(wanted.dataVersion(), stat.version())
+                    || RaiseVersions.isAbove(wanted.nextSequence(), RaiseVersions.nextSequenceOf(stat));
+            return tooLow ? tree.ask(wanted).thenApply(done -> "") : CompletableFuture.completedFuture("");
         });
+    }
+
+    private static String reason(Throwable failure) {
+        Refusal refusal = Refusal.causeOf(failure);
+        if (refusal.isEnd()) {
+            throw refusal;
+        } else if (refusal.is(ErrorCode.UNIMPLEMENTED)) {
+            return "The leader runs ZooKeeper or an earlier release.";
+        }
+        return refusal.is(ErrorCode.NO_NODE) ? "" : refusal.getMessage(); // The import has reported a missing znode.
     }
 
     private static CompletableFuture<Void> createAndDelete(Requests tree, Path parent, int steps, int requestBytesMax) {

@@ -2,6 +2,9 @@ package io.paddock.server.admin.history;
 
 import io.paddock.common.Path;
 import io.paddock.server.export.SubtreeExport;
+import io.paddock.server.storage.history.HighestNumbers;
+import io.paddock.server.storage.history.HistorySource;
+import io.paddock.server.storage.history.PastSubtree;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -16,9 +19,12 @@ final class ExportText implements Iterator<String> {
     private final StringBuilder piece = new StringBuilder();
     private long charsLeft;
 
-    ExportText(Tree tree, Path path, long charsMax) throws IOException {
+    ExportText(HistorySource source, Path path, long beforeZxid, long charsMax)
+            throws IOException, PastSubtree.Unavailable {
         charsLeft = charsMax;
-        SubtreeExport.write(tree, path, line -> add(line, path));
+        Tree tree = PastSubtree.rebuild(source, path, beforeZxid);
+        long gapAfter = new HighestNumbers(tree, path, beforeZxid).raiseFrom(source);
+        SubtreeExport.write(tree, path, gapAfter, line -> add(line, path));
         pieces.add(piece.toString());
     }
 

@@ -120,8 +120,8 @@ public final class HistoryService {
             return CompletableFuture.failedFuture(
                     new Refused(Refused.TOO_MANY_REQUESTS, "Another export is in progress; try again later"));
         }
-        CompletableFuture<Export> result = submit(source -> new Export(
-                new ExportText(PastSubtree.rebuild(source, path, before), path, memoryBytes), exports::release));
+        CompletableFuture<Export> result =
+                submit(source -> new Export(new ExportText(source, path, before, memoryBytes), exports::release));
         result.whenComplete((export, failure) -> {
             if (failure != null) {
                 exports.release();

@@ -10,7 +10,7 @@ export const FILE_BYTES_MAX = 256 << 20;
 const INVALID_PATH = /^(?!\/)|\/\/|[^/]\/$|\/\.\.?(\/|$)|[\u0000-\u001f\u007f-\u009f\ud800-\uf8ff\ufff0-\uffff]/;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 const OPTIONAL_FIELDS = ['data', 'encoding', 'ephemeral'];
-const USED_FIELDS = ['export', 'root', 'path', 'acl', 'scheme', 'id', 'perms', ...OPTIONAL_FIELDS];
+const USED_FIELDS = ['export', 'root', 'path', 'acl', 'scheme', 'id', 'perms', 'dataVersion', 'nextSequence', 'isContainer', 'ttlMs', ...OPTIONAL_FIELDS];
 const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'];
 const UTF8 = new TextEncoder();
 
@@ -22,13 +22,13 @@ export function sortedLines(header, lines) {
   return [header, ...keys.map(key => lines.get(key.replaceAll('\0', '/')))].map(line => `${line}\n`);
 }
 
-/** Checks a whole file, and returns `{root, znodes}`. A znode is `{line, path, data, acl, ephemeral}`. Throws an error that names the line. */
+/** Checks a whole file, and returns `{root, parentSequence, znodes}`. A znode has its fields and its `line`. Throws an error that names the line. */
 export async function readExport(file) {
   if (file.size > FILE_BYTES_MAX) {
     throw new Error(`The file has ${bytes(file.size)}, and the console imports at most ${bytes(FILE_BYTES_MAX)}. Use import in zkCli.sh.`);
   }
   const values = valuesOf(textOf(new Uint8Array(await file.arrayBuffer())).split(/\r\n?|\n/));
-  const root = rootOf(values.next().value);
+  const { root, parentSequence } = headerOf(values.next().value);
   const znodes = [];
   const seen = new Map();
   const missingParents = new Map();
@@ -49,7 +49,7 @@ export async function readExport(file) {
     }
   }
   require(znodes.length > 0, () => 'The file has a header but no znodes.');
-  return { root, znodes };
+  return { root, parentSequence: parentSequence | 0, znodes };
 }
 
 /** Editors save UTF-8 or UTF-16, with or without a byte order mark. The decoder removes the mark. */
@@ -63,7 +63,7 @@ function textOf(content) {
   }
 }
 
-function rootOf(value) {
+function headerOf(value) {
   let header;
   try {
     header = objectOf(value);
@@ -72,7 +72,7 @@ function rootOf(value) {
   }
   require(header.export === 1 && typeof header.root === 'string' && isValidPath(header.root),
     () => 'This is not an export file. It must start with a header such as {"export":1,"root":"/app"}.');
-  return header.root;
+  return header;
 }
 
 function objectOf({ text, duplicates }) {
@@ -92,15 +92,20 @@ function objectOf({ text, duplicates }) {
 
 function znodeOf(object) {
   rejectMisspellings(object);
-  const { path, data = null, encoding = 'utf-8', acl, ephemeral = false } = object;
+  const { path, data = null, encoding = 'utf-8', acl, ephemeral = false, dataVersion = 0, nextSequence = 0, isContainer = false, ttlMs = 0 } = object;
   requireField('path', path, typeof path === 'string' && isValidPath(path), 'a znode path such as "/a/b"');
   requireField('data', data, data === null || isText(data), 'a Unicode string or null');
   requireField('encoding', encoding, encoding === 'utf-8' || encoding === 'base64', '"base64" or no such field');
   requireField('ephemeral', ephemeral, typeof ephemeral === 'boolean', 'true or false');
+  requireField('dataVersion', dataVersion, dataVersion === (dataVersion | 0), 'a whole number of 32 bits');
+  requireField('nextSequence', nextSequence, nextSequence === (nextSequence | 0), 'a whole number of 32 bits');
+  requireField('isContainer', isContainer, typeof isContainer === 'boolean', 'true or false');
+  requireField('ttlMs', ttlMs, Number.isInteger(ttlMs) && ttlMs >= 0 && ttlMs < 2 ** 40, `a number from 0 to ${2 ** 40 - 1}`);
+  requireField('ttlMs', ttlMs, !isContainer || ttlMs === 0, 'no such field in a container');
   requireField('acl', acl, Array.isArray(acl) && acl.length > 0 && acl.every(entry => entry?.constructor === Object),
     'a list such as [{"scheme":"world","id":"anyone","perms":31}]');
   acl.forEach(checkAclEntry);
-  return { path, data: data !== null && encoding === 'base64' ? bytesOf(data) : data, acl, ephemeral };
+  return { path, data: data !== null && encoding === 'base64' ? bytesOf(data) : data, acl, ephemeral, dataVersion, nextSequence, isContainer, ttlMs };
 }
 
 /** A server may have custom schemes, so only a misspelled built-in scheme is an error here. */
@@ -160,10 +165,15 @@ function require(condition, message, field) {
   }
 }
 
-/** Encodes a znode as the record of a create request in ZooKeeper's protocol: path, data, ACL, and flags 0. */
-export function createRecord(path, { data, acl }) {
-  const fields = [path, data ?? -1, acl.length, ...acl.flatMap(({ perms, scheme, id }) => [perms, scheme, id]), 0]
-    .map(field => (typeof field === 'string' ? UTF8.encode(field) : field));
+/** Encodes a znode as the record of a create request in ZooKeeper's protocol: path, data, ACL, flags, and a TTL as two halves. */
+export function createRecord(path, { data, acl, isContainer, ttlMs }) {
+  const mode = ttlMs > 0 ? [5, Math.floor(ttlMs / 2 ** 32), ttlMs | 0] : [isContainer ? 4 : 0];
+  return recordOf([path, data ?? -1, acl.length, ...acl.flatMap(({ perms, scheme, id }) => [perms, scheme, id]), ...mode]);
+}
+
+/** Encodes numbers as int32, and strings and bytes with their length. */
+export function recordOf(values) {
+  const fields = values.map(field => (typeof field === 'string' ? UTF8.encode(field) : field));
   const record = new Uint8Array(fields.reduce((sum, field) => sum + 4 + (field.length ?? 0), 0));
   const view = new DataView(record.buffer);
   let offset = 0;

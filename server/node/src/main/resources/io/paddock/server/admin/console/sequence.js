@@ -42,3 +42,14 @@ export async function advanceCounter(path, numbers, signal) {
   return far < TIMES_MIN && `The sequence counter is ${counter}, too far below the imported number ${String(far).padStart(10, '0')} to advance it.`
     + ' New sequential names sort before that znode, and a sequential create fails if it reaches its name.';
 }
+
+/** Advances a counter step by step, and returns whether it has reached the target. */
+export async function reachCounter(path, target, signal) {
+  try {
+    await advanceCounter(path, [target - 1], signal);
+    return (await ask('sequence', { path, steps: 0 }, '')).counter >= target;
+  } catch {
+    signal.throwIfAborted();
+    return false;
+  }
+}

@@ -1,8 +1,8 @@
 /** Downloads the data of a znode, and exports and imports subtrees. */
 import { el, bytes, count, counted } from './dom.js';
 import { field, question } from './dialogs.js';
-import { FILE_BYTES_MAX, createRecord, isValidPath, readExport, sortedLines } from './export-file.js';
-import { advanceCounter, numbersByParent } from './sequence.js';
+import { FILE_BYTES_MAX, createRecord, isValidPath, readExport, recordOf, sortedLines } from './export-file.js';
+import { advanceCounter, numbersByParent, reachCounter } from './sequence.js';
 import { ask, request, streamLines } from './server.js';
 import { nameOf } from './tree.js';
 
@@ -120,13 +120,13 @@ export async function askImport(selected) {
     doIt: 'Import',
     act: async (form, progress, signal) => {
       const root = target.value.trim(); // As shown now: the check of the file may still change the field.
-      const all = await reading.then(result => result.znodes, () => {
+      const exported = await reading.catch(() => {
         throw new Error('Nothing was imported. Correct the file, and choose it again.');
       });
       if (root !== target.value.trim()) {
         throw new Error('Nothing was imported. Check the destination, and choose Import again.');
       }
-      const report = await runImport(all, root, overwrite.checked, progress, signal);
+      const report = await runImport(exported, root, overwrite.checked, progress, signal);
       destination = root;
       return report;
     },
@@ -135,11 +135,11 @@ export async function askImport(selected) {
 }
 
 /** Encodes all znodes before the first is written, so that a znode that is too large changes nothing. */
-function batchesOf(all, root, bytesMax) {
+function batchesOf(all, root, bytesMax, encode) {
   const batches = [];
   for (const znode of all) {
     const path = join(root, znode.path);
-    const record = createRecord(path, znode);
+    const record = encode(path, znode);
     if (record.length > bytesMax) {
       throw new Error(`Line ${count(znode.line)}: the znode needs ${count(record.length)} bytes, and this server accepts ${count(bytesMax)}`
         + ' (jute.maxbuffer). Nothing was imported.');
@@ -155,22 +155,31 @@ function batchesOf(all, root, bytesMax) {
   return batches;
 }
 
-async function runImport(all, root, overwrite, progress, signal) {
+async function runImport(exported, root, overwrite, progress, signal) {
   if (!isValidPath(root)) {
     throw new Error(`The destination "${root}" is not a valid znode path, such as /app.`);
   }
+  const all = exported.znodes;
   const persistent = all.filter(znode => !znode.ephemeral);
   const counts = { created: 0, replaced: 0, same: 0, refused: 0 };
   const summary = () => `Created ${count(counts.created)}, replaced ${count(counts.replaced)}, unchanged ${count(counts.same)}.`;
   const problems = [];
+  const warnings = [];
+  const refused = new Set();
+  const { bodyBytesMax } = await ask('limits');
   let done = 0;
-  for (const { paths, records } of batchesOf(persistent, root, (await ask('limits')).bodyBytesMax)) {
+  for (const { paths, records } of batchesOf(persistent, root, bodyBytesMax, createRecord)) {
     signal.throwIfAborted();
     const { results } = await ask('import', { overwrite }, await new Blob(records).arrayBuffer()).catch(refusal => {
       throw new Error(`${refusal.message.replace(/\.?$/, '.')} ${summary()} Import the file again to resume.`);
     });
     results.forEach(({ outcome, reason }, index) => {
       counts[outcome]++;
+      if (outcome === 'refused') {
+        refused.add(paths[index]);
+      } else if (reason) {
+        warnings.push([paths[index], reason]);
+      }
       if (outcome === 'refused' && problems.length < PROBLEMS_SHOWN) {
         problems.push([paths[index], reason]);
       }
@@ -178,7 +187,14 @@ async function runImport(all, root, overwrite, progress, signal) {
     done += paths.length;
     progress(`${count(done)} of ${znodes(persistent.length)} done. Cancel keeps them.`);
   }
-  const counters = await advanceCounters(persistent, root, progress, signal);
+  // A refused znode keeps the version of its own data.
+  const numbers = persistent.map(znode => ({ ...znode, path: join(root, znode.path) })).flatMap(({ path, nextSequence, dataVersion }) =>
+    [{ path, nextSequence }, { path, dataVersion: refused.has(path) ? 0 : dataVersion }]);
+  if (root === exported.root) {
+    numbers.push({ path: root.slice(0, root.lastIndexOf('/')) || '/', nextSequence: exported.parentSequence });
+  }
+  progress('Raising sequence counters and versions');
+  const counters = [...warnings, ...await raiseNumbers(numbers, bodyBytesMax, signal), ...await advanceCounters(persistent, root, progress, signal)];
   const ephemerals = all.length - persistent.length;
   return [
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
@@ -186,6 +202,25 @@ async function runImport(all, root, overwrite, progress, signal) {
     problemList(problems, counts.refused),
     problemList(counters.slice(0, PROBLEMS_SHOWN), counters.length),
   ];
+}
+
+/** Each entry has a path and one number. Returns the znodes whose number stays too low, each with the reason. */
+async function raiseNumbers(numbers, bytesMax, signal) {
+  const wanted = numbers.filter(({ path, nextSequence, dataVersion }) => (nextSequence || dataVersion) && !`${path}/`.startsWith('/zookeeper/'));
+  const encode = (path, { nextSequence = 0, dataVersion = 0 }) => recordOf([path, nextSequence, dataVersion]);
+  const problems = [];
+  let index = 0;
+  for (const { records } of batchesOf(wanted, '/', bytesMax, encode)) {
+    signal.throwIfAborted();
+    for (const reason of (await ask('raise', {}, await new Blob(records).arrayBuffer())).reasons) {
+      const { path, nextSequence, dataVersion } = wanted[index++];
+      if (reason && !(nextSequence > 0 && await reachCounter(path, nextSequence, signal))) {
+        problems.push([path, `The ${dataVersion ? 'data version' : 'sequence counter'} stays below ${dataVersion ?? nextSequence},`
+          + ` so numbers can repeat. ${reason}`]);
+      }
+    }
+  }
+  return problems;
 }
 
 /** Returns the parents whose counter stays too low, each with the reason. */

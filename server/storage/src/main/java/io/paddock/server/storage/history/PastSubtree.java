@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Rebuilds one subtree as it was before a transaction, from a snapshot and the logs after it. The tree holds only that subtree and its ancestors, so
+ * Rebuilds one subtree as it was before a transaction, from a snapshot and the logs after it, or from complete logs. The tree holds only that subtree and its ancestors, so
  * a running server can afford it. Used once, by one thread.
  */
 public final class PastSubtree {
@@ -83,7 +83,29 @@ public final class PastSubtree {
                 return checked();
             }
         }
-        throw unavailable("no intact snapshot is old enough");
+        if (!isFirstEver(logs.readOldest())) {
+            throw unavailable("no intact snapshot is old enough");
+        }
+        tree = new Tree(0);
+        if (!INTERNAL.isPrefixOf(root)) {
+            for (Path builtIn : List.of(INTERNAL.child("config"), INTERNAL.child("quota"), INTERNAL)) {
+                tree.delete(tree.find(builtIn), 0);
+            }
+        }
+        replay(oldest.zxid() - 1);
+        return checked();
+    }
+
+    /** An ensemble can begin in any epoch, and also with the data of a standalone server. The digest shows whether its tree was empty. */
+    private boolean isFirstEver(LoggedTxn txn) {
+        if (txn == null || Zxid.counter(txn.zxid()) != 1) {
+            return false;
+        } else if (txn.digest() == null) {
+            return Zxid.epoch(txn.zxid()) <= 1 && logs.snapshots().oldestFrom(1) >= txn.zxid();
+        }
+        Tree empty = new Tree(0);
+        Apply.replay(empty, txn);
+        return empty.digest() == txn.digest().treeDigest();
     }
 
     /** Returns false if the snapshot is corrupt, or is fuzzy and contains parts of later transactions. */

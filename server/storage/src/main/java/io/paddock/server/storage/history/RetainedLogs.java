@@ -10,12 +10,14 @@ import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.TailCheck;
 import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +95,22 @@ final class RetainedLogs implements Closeable {
     /** Null if there is no log. */
     HistoryPage.Oldest oldestTransaction() {
         return oldest < logs.size() ? new HistoryPage.Oldest(firstZxid(oldest), logs.get(oldest).firstTimeMs) : null;
+    }
+
+    /** Returns the oldest transaction, or null if it is purged or corrupt. */
+    LoggedTxn readOldest() throws IOException {
+        LogFileReader reader = oldest < logs.size() && open(oldest)
+                ? new LogFileReader(openFile, logs.get(oldest).file, Long.MAX_VALUE)
+                : null;
+        if (reader == null || !reader.next()) {
+            return null;
+        }
+        int from = reader.payloadStart();
+        try {
+            return LoggedTxn.decode(Arrays.copyOfRange(reader.window(), from, from + reader.payloadBytes()));
+        } catch (MalformedRecord e) {
+            return null;
+        }
     }
 
     long firstZxid(int log) {

@@ -29,6 +29,11 @@ final class RetainedSnapshots {
                 .toList();
     }
 
+    /** Oldest first. */
+    List<SnapshotFile> all() {
+        return files;
+    }
+
     /** Returns the zxid of the oldest snapshot at or after this zxid, or {@link Long#MAX_VALUE}. */
     long oldestFrom(long zxid) {
         return files.stream()

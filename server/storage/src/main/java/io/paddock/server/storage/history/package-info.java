@@ -4,7 +4,7 @@
  * <ul>
  *   <li>{@link HistorySearch} returns one page of changes, newest first. It reads the logs from the newest to the oldest, and stops when the page is
  *       full. {@code PreviousStates} then looks up what each change replaced.
- *   <li>{@link PastSubtree} rebuilds one subtree as it was before a zxid.
+ *   <li>{@link PastSubtree} rebuilds one subtree as it was before a zxid, and {@link HighestNumbers} raises its counters and versions.
  *   <li>{@code RetainedLogs} decides for both which records belong to the history, where the history has gaps, and what is known to be committed.
  * </ul>
  *

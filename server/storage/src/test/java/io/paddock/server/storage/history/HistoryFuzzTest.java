@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
+import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
@@ -60,7 +61,8 @@ class HistoryFuzzTest {
                         .map(ZnodeChange::position)
                         .toList();
                 assertThat(positions).as(repeat).doesNotHaveDuplicates().startsWith(new Position(files.zxid, 0));
-                PastSubtree.rebuild(files.stopped(), Path.of("/a"), files.zxid);
+                Tree tree = PastSubtree.rebuild(files.stopped(), Path.of("/a"), files.zxid);
+                new HighestNumbers(tree, Path.of("/a"), files.zxid).raiseFrom(files.stopped());
             } catch (PastSubtree.Unavailable refused) {
                 assertThat(refused).as(repeat).hasMessageMatching("(?s)These files cannot .*|There was no znode .*");
             } catch (RuntimeException e) {

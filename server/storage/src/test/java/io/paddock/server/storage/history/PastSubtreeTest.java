@@ -9,11 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Acl;
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.Zxid;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnDigest;
+import io.paddock.server.txn.TxnHeader;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +102,73 @@ class PastSubtreeTest {
         files.purge("log.1");
         assertThatThrownBy(() -> dataBefore(4)).hasMessageContaining("the logs begin at 0x5");
         assertThatThrownBy(() -> dataBefore(6)).hasMessageContaining("no intact snapshot is old enough");
+    }
+
+    @Test
+    void logsFromTheFirstZxidNeedNoSnapshot() throws Exception {
+        files.purge("snapshot.0");
+
+        assertThat(dataBefore(4)).isEqualTo("1");
+        assertThat(PastSubtree.rebuild(files.stopped(), Path.ROOT, 4).find(Path.of("/zookeeper")))
+                .isEqualTo(Tree.NONE);
+    }
+
+    @Test
+    void logsThatBeginWithALaterEpochAreCompleteOnlyIfTheDigestShowsAnEmptyTree() throws Exception {
+        beginEpochWithDigest(new Tree(0).digest());
+        assertThat(dataBefore(files.zxid)).isEqualTo("1");
+
+        beginEpochWithDigest(42);
+        assertThatThrownBy(() -> dataBefore(files.zxid)).hasMessageContaining("no intact snapshot is old enough");
+    }
+
+    private void beginEpochWithDigest(long digest) throws IOException {
+        files = new LogBuilder();
+        files.purge("snapshot.0");
+        files.zxid = Zxid.of(3, 1);
+        TxnHeader header = new TxnHeader(7, 0, files.zxid, 1, OpCode.CREATE_SESSION);
+        files.write(
+                files.zxid,
+                List.of(new LoggedTxn(header, new Txn.CreateSession(1), new TxnDigest(TxnDigest.VERSION, digest))
+                        .encode()));
+        files.add(persistent("/p", ""), persistent("/p/a", "1"), delete("/p/a"));
+    }
+
+    @Test
+    void numbersAreTheHighestOfAllZnodesThatHadThePath() throws Exception {
+        files.add(draw(50), delete("/p/a"), persistent("/p/a", "1"), set("/p/a", "2", 3), delete("/p/a"));
+        long mistake = files.zxid;
+        assertThat(numbersBefore(mistake, HighestNumbers.NO_GAP)).containsExactly(50, 3);
+
+        files.add(persistent("/p/a", ""), draw(70), set("/p/a", "other", 3), delete("/p/a"))
+                .snapshot();
+        files.add(persistent("/p/a", ""), draw(2));
+        assertThat(numbersBefore(mistake, HighestNumbers.NO_GAP)).containsExactly(70, 4);
+
+        files.add(draw(Integer.MIN_VALUE), set("/p/a", "2", 4));
+        assertThat(numbersBefore(mistake, HighestNumbers.NO_GAP)).containsExactly(Integer.MAX_VALUE, 4);
+    }
+
+    @Test
+    void aLaterGapIsReportedAndAnIntactSnapshotGivesItsNumbers() throws Exception {
+        files.receive(draw(90), set("/p/a", "1", 8)).add(delete("/p/a"));
+        assertThat(numbersBefore(4, 4)).containsExactly(90, 8);
+
+        files.disk.flip(LogBuilder.DIRECTORY.resolve("snapshot.6"), 100, 1);
+        assertThat(numbersBefore(4, 4)).containsExactly(0, 0);
+    }
+
+    private static Txn draw(int nextSequence) {
+        return new Txn.Multi(List.of(
+                new Txn.Create(OpCode.CREATE, ROOT.child("n"), null, Acl.OPEN, false, nextSequence, 0),
+                delete("/p/a/n")));
+    }
+
+    private List<Integer> numbersBefore(long zxid, long gapAfter) throws Exception {
+        Tree tree = PastSubtree.rebuild(files.stopped(), ROOT, zxid);
+        assertThat(new HighestNumbers(tree, ROOT, zxid).raiseFrom(files.stopped()))
+                .isEqualTo(gapAfter);
+        return List.of(tree.cversion(tree.find(ROOT)), tree.version(tree.find(ROOT)));
     }
 
     private String dataBefore(long zxid) throws Exception {

@@ -3,6 +3,7 @@ package io.paddock.server.command.history;
 import io.paddock.server.admin.history.HistoryFields;
 import io.paddock.server.admin.history.HistoryParameters;
 import io.paddock.server.backup.BackupFiles;
+import io.paddock.server.storage.history.HighestNumbers;
 import io.paddock.server.storage.history.HistoryPage;
 import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.Position;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A folder of backups, or one backup. A page comes from one backup, and the next page continues in the backup before it.
@@ -48,7 +50,19 @@ record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) i
 
     @Override
     public void export(io.paddock.common.Path path, long beforeZxid, OutputStream out) throws IOException {
-        filesOf(BackupFiles.holding(folder, beforeZxid)).export(path, beforeZxid, out);
+        BackupFiles holding = BackupFiles.holding(folder, beforeZxid);
+        long reached = holding.lastZxid();
+        for (int i = backups.size() - 1; i >= 0; i--) {
+            if (backups.get(i).snapshotZxid() <= reached) {
+                reached = Math.max(reached, backups.get(i).lastZxid());
+            }
+        }
+        long gapAfter = reached < backups.get(0).lastZxid() ? reached : HighestNumbers.NO_GAP;
+        List<DirectorySource> history = Stream.concat(Stream.of(holding), backups.stream())
+                .distinct()
+                .map(this::filesOf)
+                .toList();
+        filesOf(holding).export(path, beforeZxid, history, gapAfter, out);
     }
 
     /** Returns the first backup from this index on that has transactions before the position. */

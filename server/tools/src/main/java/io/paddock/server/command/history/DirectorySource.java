@@ -7,6 +7,7 @@ import io.paddock.server.export.SubtreeExport;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.HeapBudget;
+import io.paddock.server.storage.history.HighestNumbers;
 import io.paddock.server.storage.history.HistoryPage;
 import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.HistorySearch;
@@ -15,8 +16,10 @@ import io.paddock.server.storage.history.PastSubtree;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.toolkit.Progress;
+import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -42,8 +45,20 @@ record DirectorySource(DataDirs directories, long committedZxid, Progress progre
 
     @Override
     public void export(Path path, long beforeZxid, OutputStream out) throws IOException {
+        export(path, beforeZxid, List.of(this), HighestNumbers.NO_GAP, out);
+    }
+
+    /** Takes the znodes from these files, and their numbers from all parts of a history, between which transactions after {@code gapAfter} are missing. */
+    void export(Path path, long beforeZxid, List<DirectorySource> history, long gapAfter, OutputStream out)
+            throws IOException {
         try {
-            SubtreeExport.writeFile(PastSubtree.rebuild(open(beforeZxid), path, beforeZxid), path, out);
+            Tree tree = PastSubtree.rebuild(open(beforeZxid), path, beforeZxid);
+            HighestNumbers numbers = new HighestNumbers(tree, path, beforeZxid);
+            long firstGap = gapAfter;
+            for (DirectorySource part : history) {
+                firstGap = Math.min(firstGap, numbers.raiseFrom(part.open(Long.MAX_VALUE)));
+            }
+            SubtreeExport.writeFile(tree, path, firstGap, out);
         } catch (PastSubtree.Unavailable e) {
             throw new IOException(e.getMessage(), e);
         } finally {

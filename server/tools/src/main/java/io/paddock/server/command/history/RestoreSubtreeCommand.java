@@ -90,7 +90,11 @@ public final class RestoreSubtreeCommand implements Subcommand {
         } else {
             print(terminal, counts);
         }
-        return counts.refused() > 0 ? Exit.WARNING : Exit.OK;
+        if (counts.lacksNumbers()) {
+            terminal.warn("Every znode in " + target + " may repeat its sequence numbers and versions, because the"
+                    + " server runs an earlier release. Read its files with --dir.");
+        }
+        return counts.refused() > 0 || counts.numberWarnings() > 0 || counts.lacksNumbers() ? Exit.WARNING : Exit.OK;
     }
 
     /** Without this check, the preview would promise znodes that cannot be created. */
@@ -120,6 +124,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         fields.put("unchanged", counts.same());
         fields.put("ephemerals", counts.ephemerals());
         fields.put("refused", counts.refused());
+        fields.put("numbers_may_repeat", counts.numberWarnings() > 0 || counts.lacksNumbers());
         return fields;
     }
 

@@ -2,6 +2,7 @@ package io.paddock.tests.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
@@ -395,6 +396,34 @@ class ConsoleInBrowserTest {
                             .create(NewNode.persistent("/queue/n-").sequential())
                             .name())
                     .isEqualTo("n-0000005000");
+        }
+    }
+
+    @Test
+    void anImportContinuesTheNumbersOfTheFile() throws Exception {
+        create("/numbers-anchor", "here");
+        go("/numbers-anchor");
+        browser.sees(DETAILS, "here");
+        browser.logIn();
+        String file = """
+                {"export":1,"root":"/numbers"}
+                {"path":"/","nextSequence":7000000,"dataVersion":9,"ttlMs":9000000000,ACL:31}]}
+                {"path":"/box","isContainer":true,ACL:31}]}
+                {"path":"/no-admin","nextSequence":30,"dataVersion":4,ACL:15}]}
+                """.replace("ACL", "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\"");
+
+        importFile(file.getBytes(StandardCharsets.UTF_8), "/numbers", "The data version stays below 4");
+
+        try (Client connection = Client.open(server.connectString())) {
+            BlockingClient client = connection.blocking();
+            assertThat(client.getChildren("/numbers").names()).containsExactlyInAnyOrder("box", "no-admin");
+            assertThat(client.getData("/numbers").stat().version()).isEqualTo(9);
+            assertThat(client.create(NewNode.persistent("/numbers/").sequential())
+                            .name())
+                    .isEqualTo("0007000000");
+            assertThat(client.create(NewNode.persistent("/numbers/no-admin/").sequential())
+                            .name())
+                    .isEqualTo("0000000030");
         }
     }
 

@@ -5,6 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.paddock.client.BlockingClient;
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.compound.Extensions;
+import io.paddock.common.Acl;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;
@@ -56,6 +63,7 @@ class HistoryCommandTest {
                 .config("admin.enableServer", "true")
                 .config("admin.serverPort", Integer.toString(adminPort))
                 .config("keeperExtensions", "true")
+                .property("zookeeper.extendedTypesEnabled", "true")
                 .property("zookeeper.preAllocSize", "64");
         dataDir = setup.dataDir();
         server = setup.start();
@@ -187,6 +195,7 @@ class HistoryCommandTest {
                     .isZero();
             assertThat(get("snapshot?streaming=false", ADMIN).statusCode()).isEqualTo(200);
             connect();
+            write(Op.SET_DATA, Requests.setData("/saved", "3".getBytes(UTF_8), -1));
             write(Op.DELETE, Requests.delete("/saved", -1));
             disconnect();
             assertThat(paddock.run(Map.of(), script, "--config", conf.toString(), "take", backups.toString(), "--full")
@@ -200,12 +209,70 @@ class HistoryCommandTest {
 
         assertThat(run.changes())
                 .extracting(change -> change.get("op").asText())
-                .containsExactly("delete", "setData", "create");
+                .containsExactly("delete", "setData", "setData", "create");
         assertThat(run.exitCode()).isZero();
         assertThat(paddock("restore-subtree /saved --apply --to /copy --before " + mistake + " --dir " + backups)
                         .exitCode())
                 .isZero();
         assertThat(data("/copy")).asString(UTF_8).isEqualTo("1");
+        write(Op.SET_DATA, Requests.setData("/copy", null, 3)); // Only the later backup has version 2.
+    }
+
+    @Test
+    void aRestoredSubtreeAndItsParentContinueTheirNumbers() throws Exception {
+        create("/n", "");
+        try (Client connection = Client.open(server.connectString())) {
+            BlockingClient app = connection.blocking();
+            Extensions.of(connection).tryRaiseVersions("/n", 40, 0).get();
+            app.create(NewNode.persistent("/n/app"));
+            app.create(NewNode.container("/n/app/box"));
+            app.create(NewNode.ttl("/n/app/box/lease", Duration.ofDays(60)));
+            Extensions.of(connection).tryRaiseVersions("/n/app", 7_000_000, 12).get();
+            long mistake = write(REMOVE_RECURSIVE, Requests.pathAndNumber("/n", 100));
+            create("/n", "");
+            String restore = "restore-subtree /n/app --before " + mistake;
+
+            assertThat(paddock(restore).exitCode()).isZero();
+            assertThat(app.getData("/n").stat().cversion()).isZero();
+            assertThat(paddock(restore + " --apply").exitCode()).isZero();
+
+            Stat restored = app.getData("/n/app").stat();
+            assertThat(restored.version()).isEqualTo(12);
+            assertThat(RaiseVersions.nextSequenceOf(restored)).isEqualTo(7_000_000);
+            assertThat(app.create(NewNode.persistent("/n/").sequential()).name())
+                    .isEqualTo("0000000041");
+            assertThat(paddock("history /n/app/box --op create --json").changes())
+                    .extracting(change -> change.get("mode").asText())
+                    .containsExactly("ttl", "container", "ttl", "container");
+            assertThat(paddock(restore + " --apply --dir " + dataDir).exitCode())
+                    .isZero();
+            assertThat(app.getData("/n/app").stat()).isEqualTo(restored);
+        }
+    }
+
+    @Test
+    void thePreviewNamesAZnodeWhoseAclDeniesItsNumbers() throws Exception {
+        write(Op.CREATE, Requests.create("/denied", null, List.of(ADMIN_ONLY), 0));
+        write(Op.SET_DATA, Requests.setData("/denied", null, -1));
+        write(
+                Op.CREATE,
+                Requests.create("/denied/a", null, List.of(new AclEntry(Acl.ALL & ~Acl.ADMIN, "world", "anyone")), 0));
+        write(Op.SET_DATA, Requests.setData("/denied/a", null, -1));
+        create("/denied/a/n", "");
+        write(Op.DELETE, Requests.delete("/denied/a/n", -1));
+        String restore =
+                "restore-subtree /denied --before " + write(REMOVE_RECURSIVE, Requests.pathAndNumber("/denied", 100));
+
+        for (Run run : List.of(paddock(restore), paddock(restore + " --apply"))) {
+            assertThat(run.err())
+                    .containsOnlyOnce("can repeat")
+                    .contains("The data version of /denied/a may stay below 1");
+            assertThat(run.exitCode()).isEqualTo(3);
+        }
+        assertThat(client.call(Op.CREATE, Requests.create("/denied/a/", null, 2))
+                        .in()
+                        .string())
+                .endsWith("0000000001");
     }
 
     @Test

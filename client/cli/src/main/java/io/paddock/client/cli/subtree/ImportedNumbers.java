@@ -1,0 +1,214 @@
+package io.paddock.client.cli.subtree;
+
+import static io.paddock.common.protocol.RaiseVersions.NUMBER_MAX;
+import static io.paddock.common.protocol.RaiseVersions.isAbove;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.paddock.client.Client;
+import io.paddock.client.RefusedException;
+import io.paddock.client.cli.command.ErrorTexts;
+import io.paddock.client.cli.subtree.ExportedNode.Numbers;
+import io.paddock.client.compound.Extensions;
+import io.paddock.client.compound.RequestWindow;
+import io.paddock.client.compound.Retry;
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Stat;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Raises the sequence counters and data versions of imported znodes to those in the file, or predicts in a dry run where that will fail. A znode is
+ * raised after its children are created: each create advances the counter, and the server deletes an empty container whose counter is above 0.
+ *
+ * <p>Owned by the thread that imports.
+ */
+final class ImportedNumbers {
+
+    private static final int NOTES_MAX = 10_000;
+    private static final int ATTEMPTS = 5;
+    private static final int STEP_PERMISSIONS = Acl.CREATE | Acl.DELETE;
+    private static final String UNSUPPORTED = "the server or its leader runs ZooKeeper or an earlier release";
+
+    /** Only a dry run uses {@code current} and {@code permissions}. */
+    private record Note(Numbers wanted, Numbers current, int permissions) {}
+
+    private record Attempt(String subject, CompletableFuture<Optional<String>> problem) {}
+
+    private final Client client;
+    private final RequestWindow window;
+    private final SequenceCounters counters;
+    private final boolean dry;
+    private final Consumer<String> warnings;
+    private final Map<String, Note> notes = new LinkedHashMap<>();
+
+    // Null until needed.
+    private Boolean supported;
+    private List<AuthId> identities;
+
+    ImportedNumbers(
+            Client client, RequestWindow window, SequenceCounters counters, boolean dry, Consumer<String> warnings) {
+        this.client = client;
+        this.window = window;
+        this.counters = counters;
+        this.dry = dry;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Notes a znode whose numbers may be too low.
+     *
+     * @param acl null if the znode keeps the ACL that it has on the server
+     */
+    void note(String path, Numbers wanted, Numbers current, List<Acl> acl) throws InterruptedException {
+        boolean tooLow = isAbove(wanted.nextSequence(), current.nextSequence())
+                || isAbove(wanted.dataVersion(), current.dataVersion());
+        if (tooLow && !(client.chroot() + path + "/").startsWith("/zookeeper/")) {
+            if (supported == null) {
+                supported = orIfRefused(Extensions.of(client).tryRaiseVersions(path, 0, 0), true);
+            }
+            notes.put(path, new Note(wanted, current, dry ? permissions(path, acl) : Acl.ALL));
+        }
+    }
+
+    /** Notes the parent of the export's root, which may have been deleted and created again. */
+    void noteParentOf(String root, int nextSequence) throws InterruptedException {
+        Optional<Stat> stat = orIfRefused(client.exists(parentOf(root)), Optional.empty());
+        if (stat.isPresent()) {
+            note(parentOf(root), new Numbers(nextSequence, 0), Numbers.of(stat.get()), null);
+        }
+    }
+
+    /** A dry run would create this znode. */
+    void onPlannedCreate(String path) {
+        notes.computeIfPresent(
+                parentOf(path),
+                (parent, note) -> new Note(
+                        note.wanted,
+                        new Numbers(note.current.nextSequence() + 1, note.current.dataVersion()),
+                        note.permissions));
+    }
+
+    private static String parentOf(String path) {
+        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    }
+
+    boolean isFull() {
+        return notes.size() >= NOTES_MAX;
+    }
+
+    /**
+     * Raises the noted numbers. The znodes must have been written.
+     *
+     * @param unfinished this znode and its ancestors may get more children, and stay noted; null at the end of the import
+     */
+    void raiseAll(String unfinished) throws InterruptedException {
+        List<Attempt> attempts = new ArrayList<>();
+        for (String path : List.copyOf(notes.keySet())) {
+            if (unfinished != null && (path.equals("/") || (unfinished + "/").startsWith(path + "/"))) {
+                continue;
+            }
+            Note note = notes.remove(path);
+            CompletableFuture<Optional<Stat>> stat = dry ? completedFuture(Optional.empty()) : window.stat(path);
+            // The import has reported why a znode is missing, so that one counts as done.
+            CompletableFuture<Numbers> current =
+                    stat.thenApply(found -> found.map(Numbers::of).orElse(dry ? note.current : note.wanted));
+            attempts.add(new Attempt(
+                    "The sequence counter of " + path + " may stay below " + note.wanted.nextSequence(),
+                    current.thenCompose(now -> raiseSequence(path, note, now.nextSequence()))));
+            attempts.add(new Attempt(
+                    "The data version of " + path + " may stay below " + note.wanted.dataVersion(),
+                    current.thenCompose(now -> raiseVersion(path, note, now.dataVersion(), ATTEMPTS))));
+        }
+        for (Attempt attempt : attempts) {
+            Optional<String> problem;
+            try {
+                problem = client.blocking().await(attempt.problem);
+            } catch (RefusedException e) {
+                problem = Optional.of(ErrorTexts.text(e));
+            }
+            problem.ifPresent(why -> warnings.accept(attempt.subject + ", so numbers can repeat: " + why));
+        }
+    }
+
+    /** Where the server lacks the request or refuses it, ordinary writes close a small gap. */
+    private CompletableFuture<Optional<String>> raiseSequence(String path, Note note, int current) {
+        int wanted = note.wanted.nextSequence();
+        if (!isAbove(wanted, current)) {
+            return completedFuture(Optional.empty());
+        }
+        boolean near = !isAbove(wanted - current, SequenceCounters.GAP_MAX);
+        if (near && dry) {
+            return completedFuture(denial(note, STEP_PERMISSIONS));
+        }
+        CompletableFuture<Optional<String>> raised = raise(path, note, wanted, 0, STEP_PERMISSIONS);
+        return !near
+                ? raised
+                : raised.handle((problem, failure) ->
+                                (failure == null ? problem.isPresent() : Retry.is(failure, ErrorCode.NO_AUTH)))
+                        .thenCompose(failed -> failed ? counters.advanceBy(path, wanted - current) : raised);
+    }
+
+    /** The leader refuses while another client's write to the znode is uncommitted. */
+    private CompletableFuture<Optional<String>> raiseVersion(String path, Note note, int current, int attempts) {
+        if (!isAbove(note.wanted.dataVersion(), current)) {
+            return completedFuture(Optional.empty());
+        }
+        return raise(path, note, 0, note.wanted.dataVersion(), Acl.WRITE)
+                .exceptionallyCompose(failure -> attempts > 1 && Retry.is(failure, ErrorCode.BAD_VERSION)
+                        ? raiseVersion(path, note, current, attempts - 1)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Optional<String>> raise(String path, Note note, int sequence, int version, int needed) {
+        if (isAbove(sequence, NUMBER_MAX) || isAbove(version, NUMBER_MAX)) {
+            return completedFuture(Optional.of("the number has overflowed, or is above the limit of " + NUMBER_MAX));
+        } else if (!supported || dry) {
+            return completedFuture(supported ? denial(note, needed | Acl.ADMIN) : Optional.of(UNSUPPORTED));
+        }
+        return window.send(
+                        RequestWindow.bytesOf(path, 0),
+                        () -> Extensions.of(client).tryRaiseVersions(path, sequence, version))
+                .thenApply(done -> done ? Optional.empty() : Optional.of(UNSUPPORTED));
+    }
+
+    private static Optional<String> denial(Note note, int needed) {
+        return (note.permissions & needed) == needed
+                ? Optional.empty()
+                : Optional.of("its ACL may deny the change; authenticate as a user with all permissions");
+    }
+
+    /** Estimates what an ACL grants to this client. Only the server can match address ranges and the rules of custom schemes. */
+    private int permissions(String path, List<Acl> acl) throws InterruptedException {
+        if (identities
+                == null) { // ZooKeeper before 3.7 closes the connection on a whoAmI. Unknown identities match all.
+            identities = supported ? orIfRefused(client.whoAmI(), List.of()) : List.of();
+        }
+        int granted = identities.stream().anyMatch(own -> own.scheme().equals("super")) ? Acl.ALL : 0;
+        for (Acl entry :
+                acl != null ? acl : orIfRefused(client.getAcl(path).thenApply(read -> read.acl()), List.<Acl>of())) {
+            AuthId id = entry.id();
+            AuthId user = id.scheme().equals("digest")
+                    ? new AuthId(id.scheme(), id.id().split(":", 2)[0])
+                    : id;
+            granted |= id.scheme().equals("world") || identities.isEmpty() || identities.contains(user)
+                    ? entry.perms()
+                    : 0;
+        }
+        return granted;
+    }
+
+    private <T> T orIfRefused(CompletableFuture<T> request, T fallback) throws InterruptedException {
+        try {
+            return client.blocking().await(request);
+        } catch (RefusedException e) {
+            return fallback;
+        }
+    }
+}
