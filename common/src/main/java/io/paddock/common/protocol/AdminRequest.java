@@ -1,8 +1,8 @@
 package io.paddock.common.protocol;
 
+import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import java.util.Objects;
 
 /**
  * An operator's command on the client port: post boolean, target string. Its connection has no session (client protocol, "Admin requests").
@@ -35,7 +35,11 @@ public record AdminRequest(boolean post, String target) {
     }
 
     public static AdminRequest read(WireInput in) {
-        return new AdminRequest(in.bool(), Objects.requireNonNullElse(in.string(), ""));
+        AdminRequest request = new AdminRequest(in.bool(), in.string());
+        if (request.target == null || !request.target.matches("[!-~]*")) {
+            throw new MalformedRecord("the command is missing or not URL-encoded");
+        }
+        return request;
     }
 
     public void write(WireOutput out) {
