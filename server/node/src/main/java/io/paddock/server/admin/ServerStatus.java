@@ -4,6 +4,13 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.admin.EnsembleView.Progress;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.space.SizeText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +33,77 @@ public record ServerStatus(String srvr, String peer) {
             Pattern.compile("(?m)^(?:Membership: )?((?:server|group|weight)\\.-?\\d+=.*|version=.*)$");
     private static final Pattern LEARNER = Pattern.compile(
             "(?m)^Server (-?\\d+): (follower|observer), (?:(serves|(\\d+) transactions? behind)|(not connected)|.*)$");
+
+    private static final Pattern RESOURCE = Pattern.compile(
+            "(?m)^([A-Z][A-Za-z ]{1,40}): (-?[\\d.]{1,20} \\w{1,5})(?: of [\\d.]{1,20} \\w{1,5} \\((\\d{1,9})%\\))?.*$");
+
+    /** A line of {@code used}, with a size such as {@code 1.5 MB}. A number is null without a limit, or if the release does not report it. */
+    public record Resource(
+            String name, String line, String size, Long percent, Long bytes, Long limitBytes, boolean isLow) {
+        public boolean isTree() {
+            return name.equals("Tree");
+        }
+
+        public boolean isHeap() {
+            return name.startsWith("Heap");
+        }
+
+        public boolean isDisk() {
+            return name.startsWith("Disk");
+        }
+    }
+
+    /** The use of memory and disks. The restriction is the server's sentence on writes that fail for lack of space, or null. */
+    public record Space(List<Resource> resources, String restriction) {
+        public static final Space NONE = new Space(List.of(), null);
+
+        public static Space ofUsed(String used) {
+            Iterator<String> exact = List.of(
+                            String.valueOf(find("Bytes: (.*)", used)).split("[ :]", -1))
+                    .iterator();
+            List<Resource> resources = new ArrayList<>();
+            for (MatchResult row : RESOURCE.matcher(used).results().limit(10).toList()) {
+                Long bytes = exact.hasNext() ? amount(exact.next()) : null;
+                Long limit = exact.hasNext() ? amount(exact.next()) : null;
+                boolean isLow = used.contains("\nLow: " + row.group(1) + "\n");
+                resources.add(new Resource(
+                        row.group(1), row.group(), row.group(2), amount(row.group(3)), bytes, limit, isLow));
+            }
+            return new Space(resources, find("(Out of .*)", used));
+        }
+
+        /** {@code mntr} has only the size of the paths and the data. */
+        public static Space ofMetrics(String mntr) {
+            long bytes = metric("approximate_data_size", mntr);
+            Resource tree = new Resource("Tree", "", SizeText.of(bytes), null, bytes, null, false);
+            return bytes < 0 ? NONE : new Space(List.of(tree), null);
+        }
+
+        public Resource tree() {
+            return fullest(Resource::isTree);
+        }
+
+        public Resource disk() {
+            return fullest(Resource::isDisk);
+        }
+
+        /** Whether a disk of any server causes the restriction, rather than the tree's limit. */
+        public boolean isRestrictedByDisk() {
+            Long percent = tree().percent();
+            return restriction.contains("disk") || percent == null || percent < 100 * SpaceReport.WARN_SHARE;
+        }
+
+        private Resource fullest(Predicate<Resource> kind) {
+            return resources.stream()
+                    .filter(kind)
+                    .max(Comparator.comparing(each -> Objects.requireNonNullElse(each.percent(), 0L)))
+                    .orElse(new Resource("", "", null, null, null, null, false));
+        }
+
+        private static Long amount(String text) {
+            return number(text) < 0 ? null : number(text);
+        }
+    }
 
     /** Returns {@link Mode#NOT_SERVING} also for a text that is no server's. */
     public Mode mode() {

@@ -125,6 +125,9 @@ public record SpaceReport(List<Row> rows, String restriction) {
         StringBuilder text = new StringBuilder();
         rows.forEach(
                 row -> text.append(row.name).append(": ").append(row.figures()).append('\n'));
+        text.append("Bytes:");
+        rows.forEach(row -> text.append(" " + row.usedBytes + ":" + row.limitBytes));
+        text.append('\n');
         rows.stream().filter(Row::isLow).forEach(row -> text.append("Low: " + row.name + "\n"));
         return restriction == null ? text.toString() : text + restriction + "\n";
     }

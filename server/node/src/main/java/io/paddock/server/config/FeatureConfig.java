@@ -3,6 +3,7 @@ package io.paddock.server.config;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.limits.KeeperConfig;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Kind;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 
@@ -49,7 +50,11 @@ public record FeatureConfig(
                     "TTL nodes in the 3.5.3 format are not supported; the server would delete them as ephemerals of dead sessions",
                     "false; Paddock uses the TTL format of 3.5.4 and later");
         } else {
-            settings.warn(at, "This setting has no effect; Paddock uses the TTL format of 3.5.4 and later", null);
+            settings.warn(
+                    Kind.NO_EFFECT,
+                    at,
+                    "This setting has no effect; Paddock uses the TTL format of 3.5.4 and later",
+                    null);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.server.config;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Kind;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 
@@ -71,7 +72,8 @@ public record MetricsConfig(
         boolean hasPort = settings.isSet(Keys.HEALTH_PORT);
         Setting address = settings.find(Keys.HEALTH_ADDRESS);
         if (address != null && !hasPort) {
-            settings.warn(address, "This key has no effect without metricsPort", "both keys, or neither");
+            settings.warn(
+                    Kind.NO_EFFECT, address, "This key has no effect without metricsPort", "both keys, or neither");
         }
         boolean hasHttps = provider == Provider.PROMETHEUS && namesPort(settings, Keys.METRICS_HTTPS_PORT);
         int httpPort;

@@ -6,6 +6,7 @@ import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.members.Members;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Kind;
 import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
@@ -179,11 +180,14 @@ public final class ServerConfigReader {
         Key key = Keys.named(entry.key());
         if (key == null) {
             if (!Keys.isKnown(entry.key())) {
-                settings.warn(entry, "Unknown key" + suggestion(entry.key()), null);
+                settings.warn(Kind.NO_EFFECT, entry, "Unknown key" + suggestion(entry.key()), null);
             }
         } else if (key.scope() == Key.Scope.BARE) {
             settings.warn(
-                    entry, "This key has no effect in the file; start the server with -D" + key.name() + "=...", null);
+                    Kind.NO_EFFECT,
+                    entry,
+                    "This key has no effect in the file; start the server with -D" + key.name() + "=...",
+                    null);
         } else if (key.isStrict()) {
             settings.check(key);
         }

@@ -8,6 +8,7 @@ import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.keys.TlsKeys;
 import io.paddock.server.config.members.Members;
+import io.paddock.server.config.parse.Problem.Kind;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public record TlsConfig(
     private static final String SCHEME = "x509";
 
     /** Ends the text of each problem that makes a TLS port unusable. */
-    public static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
+    private static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
 
     private static final Pattern MEANS_FALSE = Pattern.compile("(?i)[\"']?(false|no|off|0)[\"']?;?\\s*(#.*)?");
 
@@ -114,6 +115,7 @@ public record TlsConfig(
             check(settings, words);
         } else if (demanding != null) {
             settings.warn(
+                    Kind.TLS_UNUSABLE,
                     demanding,
                     "Keystore is required for SSL server: zookeeper." + prefix + "keyStore.location" + REFUSES_ALL,
                     prefix + "keyStore.location with the private key and the certificate of this server");
@@ -176,8 +178,8 @@ public record TlsConfig(
 
     private static void check(Settings settings, TlsSettings words) {
         TlsContext.problems(words)
-                .forEach(problem ->
-                        settings.warn(place(settings, problem), problem.text() + REFUSES_ALL, problem.expected()));
+                .forEach(problem -> settings.warn(
+                        Kind.TLS_UNUSABLE, place(settings, problem), problem.text() + REFUSES_ALL, problem.expected()));
         if (words.prefix().equals(TlsKeys.SERVERS) && words.clientCertificate() != ClientCertificate.NEED) {
             settings.warn(
                     settings.find(Key.under(TlsKeys.SERVERS, "clientAuth")),

@@ -262,7 +262,7 @@ public final class Main {
             } else {
                 LOG.error("Severe unrecoverable error, from thread : {}. This is a bug in Paddock.", thread, cause);
             }
-            LOG.error("Exiting JVM with code {}", ExitCode.UNEXPECTED_ERROR.value());
+            LOG.error(StartErrors.EXITING, ExitCode.UNEXPECTED_ERROR.value());
             flushLog();
         } finally {
             Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.value()); // With a full heap, logging can fail too.
@@ -275,9 +275,9 @@ public final class Main {
             return;
         }
         if (code == ExitCode.EXECUTION_FINISHED) {
-            LOG.info("Exiting JVM with code {}", code.value());
+            LOG.info(StartErrors.EXITING, code.value());
         } else {
-            LOG.error("Exiting JVM with code {}", code.value());
+            LOG.error(StartErrors.EXITING, code.value());
         }
         flushLog();
         System.exit(code.value());

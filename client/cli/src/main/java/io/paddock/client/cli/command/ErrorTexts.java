@@ -100,7 +100,8 @@ public final class ErrorTexts {
             case -114 -> "Write it as world:anyone:cdrwa; auth::cdrwa needs addauth first.";
             case -115 ->
                 "Authentication failed: " + failure.reason()
-                        + (failure.reason().contains(" login ")
+                        + (failure.operation() != OpCode.AUTH
+                                        && System.getProperty("java.security.auth.login.config") != null
                                 ? ". The JAAS file is read when the shell starts."
                                 : ". Run connect for a new session, then addauth with the correct password.");
             case -119 -> "This server has no quorum and is read-only; status shows its address.";

@@ -4,6 +4,7 @@ import io.paddock.common.TextFile;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Kind;
 import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
@@ -147,10 +148,10 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
         } else if (participants > 1 || participants == 1 && !standaloneAllowed) {
             if (participants <= 2) {
                 String text = "No server failure will be tolerated. You need at least 3 servers.";
-                settings.report(Severity.WARN, first, text, null);
+                settings.warn(Kind.VOTER_COUNT, first, text, null);
             } else if (participants % 2 == 0) {
                 String text = "Non-optimal configuration, consider an odd number of servers.";
-                settings.report(Severity.WARN, first, text, null);
+                settings.warn(Kind.VOTER_COUNT, first, text, null);
             }
             return true;
         } else if (participants == 1) {

@@ -7,7 +7,19 @@ package io.paddock.server.config.parse;
  * @param at where the value stands; its value is null if the key is missing, and all of it is null if no key is to blame
  * @param expected what would be right, as a clause; null if the text says it all
  */
-public record Problem(Severity severity, Setting at, String text, String expected) {
+public record Problem(Severity severity, Setting at, String text, String expected, Kind kind) {
+
+    /** For programs that treat some problems differently. */
+    public enum Kind {
+        NO_EFFECT,
+        VOTER_COUNT,
+        TLS_UNUSABLE,
+        OTHER
+    }
+
+    public Problem(Severity severity, Setting at, String text, String expected) {
+        this(severity, at, text, expected, Kind.OTHER);
+    }
 
     /** How bad it is, from worst to mildest. */
     public enum Severity {

@@ -1,6 +1,7 @@
 package io.paddock.server.config.parse;
 
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem.Kind;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -111,7 +112,7 @@ public final class PropertyLines {
             if (swallowed.lookingAt() && Keys.isKnown(swallowed.group(1))) {
                 String text = "This line has no effect: it continues the previous line, which ends with a backslash";
                 Setting at = new Setting(swallowed.group(1), null, source, line);
-                problems.add(new Problem(Problem.Severity.WARN, at, text, null));
+                problems.add(new Problem(Problem.Severity.WARN, at, text, null, Kind.NO_EFFECT));
             }
         }
     }

@@ -240,9 +240,16 @@ public final class Settings {
         warn(find(key), text, expected);
     }
 
-    /** Several subjects may look at one key; what they say about it is kept once. */
+    public void warn(Problem.Kind kind, Setting at, String text, String expected) {
+        report(new Problem(Severity.WARN, at, text, expected, kind));
+    }
+
     public void report(Severity severity, Setting at, String text, String expected) {
-        Problem problem = new Problem(severity, at, text, expected);
+        report(new Problem(severity, at, text, expected));
+    }
+
+    /** Several subjects may look at one key; what they say about it is kept once. */
+    private void report(Problem problem) {
         if (!problems.contains(problem)) {
             problems.add(problem);
         }

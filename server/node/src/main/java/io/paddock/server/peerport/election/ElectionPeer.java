@@ -195,19 +195,20 @@ final class ElectionPeer {
 
             @Override
             public void failed(String why) {
+                Dialler.Attempt attempt = dialling;
                 dialling = null;
-                onDialFailed(why);
+                onDialFailed(why, attempt);
             }
         });
     }
 
-    private void onDialFailed(String why) {
+    private void onDialFailed(String why, Dialler.Attempt attempt) {
         failures++;
         knocks.reset();
         announced = List.of(); // Next time where it is said to be.
         if (!why.equals(trouble)) {
             trouble = why;
-            LOG.atLevel(Dialler.levelOf(why)).log("Server {} cannot be reached on its election port: {}", sid, why);
+            LOG.atLevel(attempt.level()).log("Server {} cannot be reached on its election port: {}", sid, why);
         }
         if (connection == null || !silence.wasHeardSince(dialledMs)) {
             port.tellReachable(sid, false);

@@ -230,12 +230,13 @@ public final class QuorumPort {
 
             @Override
             public void failed(String why) {
+                Dialler.Attempt attempt = dialling;
                 dialling = null;
-                if (System.nanoTime() - redialsEndNanos < 0 && why.endsWith(Dialler.REFUSED)) {
+                if (System.nanoTime() - redialsEndNanos < 0 && attempt.wasRefused()) {
                     redial = sockets.loop()
                             .schedule(() -> dial(sid, port, redialsEndNanos), EARLY_REDIAL_MS, TimeUnit.MILLISECONDS);
                 } else {
-                    onDialFailed(sid, port, why);
+                    onDialFailed(sid, port, why, attempt);
                 }
             }
         });
@@ -261,10 +262,10 @@ public final class QuorumPort {
         channel.config().setAutoRead(true);
     }
 
-    private void onDialFailed(long sid, LearnerPort port, String why) {
+    private void onDialFailed(long sid, LearnerPort port, String why, Dialler.Attempt attempt) {
         if (!why.equals(dialTrouble)) {
             dialTrouble = why;
-            LOG.atLevel(Dialler.levelOf(why)).log("Server {} cannot be reached on its {}: {}", sid, port, why);
+            LOG.atLevel(attempt.level()).log("Server {} cannot be reached on its {}: {}", sid, port, why);
         }
         refusedSid = sid;
         refusedNanos = System.nanoTime();

@@ -25,11 +25,6 @@ import org.slf4j.event.Level;
  */
 public final class Dialler {
 
-    /** Ends what is said of an address where nobody listens. */
-    public static final String REFUSED = " refuses connections";
-
-    private static final String TLS_FAILED = " failed the TLS handshake: ";
-
     /** Told on the loop, exactly once unless the attempt is cancelled. */
     public interface Outcome {
         /** @param channel connected; reads nothing until it is told to */
@@ -70,6 +65,8 @@ public final class Dialler {
         private Channel connected;
 
         private boolean done;
+        private boolean refused;
+        private boolean tlsFailed;
 
         private Attempt(int timeoutMs, Opening opening, Outcome outcome) {
             this.timeoutMs = timeoutMs;
@@ -85,6 +82,16 @@ public final class Dialler {
         /** Whether an address has taken the connection, and only TLS or a login is left to do. */
         public boolean isAnswered() {
             return answered;
+        }
+
+        /** Whether the attempt has failed, and nobody listened at its last address. */
+        public boolean wasRefused() {
+            return refused;
+        }
+
+        /** The log level of a failed attempt: a server that is down is routine, but a failed handshake needs an operator. */
+        public Level level() {
+            return tlsFailed ? Level.WARN : Level.INFO;
         }
 
         /** A short time to connect is no limit for these: they take several round trips more. */
@@ -136,13 +143,13 @@ public final class Dialler {
             if (future.cause() != null) {
                 // Without a free descriptor its channel is none: it cannot be closed, and tells listeners on a thread
                 // of Netty's.
-                failOne(describe(address, future.cause()));
+                failOne(address, future.cause());
                 return;
             }
             connecting.add(future);
             future.addListener(result -> {
                 if (!result.isSuccess()) {
-                    failOne(describe(address, result.cause()));
+                    failOne(address, result.cause());
                     return;
                 }
                 onAnswered();
@@ -157,7 +164,10 @@ public final class Dialler {
                                     endpoint.host(),
                                     endpoint.port(),
                                     () -> open(future, endpoint.host()),
-                                    why -> failOne(address + TLS_FAILED + why));
+                                    why -> {
+                                        tlsFailed = true;
+                                        failOne(address + " failed the TLS handshake: " + why);
+                                    });
                 }
             });
         }
@@ -187,6 +197,18 @@ public final class Dialler {
                     fail(why);
                 }
             });
+        }
+
+        private void failOne(InetSocketAddress address, Throwable cause) {
+            if (cause instanceof ConnectTimeoutException) {
+                failOne(address + " does not answer");
+            } else if (cause instanceof ConnectException
+                    && String.valueOf(cause.getMessage()).contains("refused")) {
+                refused = pending == 1 && connected == null;
+                failOne(address + " refuses connections");
+            } else {
+                failOne(Sockets.reason(cause));
+            }
         }
 
         private void failOne(String why) {
@@ -233,20 +255,6 @@ public final class Dialler {
             }
         });
         return attempt;
-    }
-
-    /** The log level of a failed attempt: a server that is down is routine, but a failed handshake needs an operator. */
-    public static Level levelOf(String why) {
-        return why.contains(TLS_FAILED) ? Level.WARN : Level.INFO;
-    }
-
-    private static String describe(InetSocketAddress address, Throwable cause) {
-        if (cause instanceof ConnectTimeoutException) {
-            return address + " does not answer";
-        }
-        boolean refused = cause instanceof ConnectException
-                && String.valueOf(cause.getMessage()).contains("refused");
-        return refused ? address + REFUSED : Sockets.reason(cause);
     }
 
     /** Finds the address on which this server listens for one of its own endpoints. Reports on the loop. */

@@ -23,6 +23,9 @@ import org.slf4j.helpers.MessageFormatter;
  */
 public final class StartErrors extends TurboFilter {
 
+    /** The format of the last line that a server logs. */
+    public static final String EXITING = "Exiting JVM with code {}";
+
     /** The system property that names the file. The script creates and removes the file. */
     public static final String PROPERTY = "paddock.start.errors";
 
@@ -49,7 +52,7 @@ public final class StartErrors extends TurboFilter {
     public FilterReply decide(
             Marker marker, Logger logger, Level level, String format, Object[] arguments, Throwable thrown) {
         // The format is null for isErrorEnabled(). The script reports the exit code itself.
-        if (level.equals(Level.ERROR) && format != null && !format.startsWith("Exiting JVM with code")) {
+        if (level.equals(Level.ERROR) && format != null && !format.equals(EXITING)) {
             FormattingTuple message = MessageFormatter.arrayFormat(format, arguments);
             add(message.getMessage());
             Throwable cause = thrown == null ? message.getThrowable() : thrown;

@@ -104,6 +104,14 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         return Boolean.parseBoolean(properties.getProperty(SECURE));
     }
 
+    public boolean usesSasl() {
+        try {
+            return SaslLogin.ofProperties(properties).isPresent();
+        } catch (IllegalArgumentException unusable) {
+            return false;
+        }
+    }
+
     /** Omits the credentials. */
     @Override
     public String toString() {

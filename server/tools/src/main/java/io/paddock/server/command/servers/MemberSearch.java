@@ -43,6 +43,9 @@ public final class MemberSearch {
     /** The lowest byte of the ID, for servers that do not state their ID. */
     private final Map<Server, Long> idBytes = new HashMap<>();
 
+    /** The first named server that is running, if it is on another machine; otherwise null. */
+    private String remoteHost;
+
     private long localId = Member.UNKNOWN_ID;
     private Ensemble ensemble;
     private boolean isFromFile;
@@ -89,6 +92,13 @@ public final class MemberSearch {
                 .filter(i -> i == 0 || resolved.indexOf(resolved.get(i)) == i)
                 .mapToObj(addresses::get)
                 .toList()));
+        named.stream()
+                .map(Reply::member)
+                .filter(member -> member.isRunning() && member.address() != null)
+                .map(member -> member.address().host())
+                .findFirst()
+                .ifPresent(
+                        host -> remoteHost = isThisMachine(new InetSocketAddress(host, 0).getAddress()) ? null : host);
         boolean isStated = learnMembership(named);
         askBySession(named, isStated);
         if (ensemble == null || named.stream().allMatch(reply -> isStandalone(reply.member()))) {
@@ -261,7 +271,12 @@ public final class MemberSearch {
     /** Returns null if the address is unknown. */
     private Server addressOf(Peer peer) {
         List<Integer> ports = addresses.stream().map(Server::port).distinct().toList();
-        return ClientAddresses.of(peer, ensemble, probe.probe().tls() != null, ports.size() == 1 ? ports.get(0) : 0);
+        Server address =
+                ClientAddresses.of(peer, ensemble, probe.probe().tls() != null, ports.size() == 1 ? ports.get(0) : 0);
+        // In another machine's membership, a loopback address means that machine.
+        return address != null && remoteHost != null && ClientAddresses.isLoopback(address.host())
+                ? new Server(remoteHost, address.port())
+                : address;
     }
 
     private boolean isNamed(Member member) {

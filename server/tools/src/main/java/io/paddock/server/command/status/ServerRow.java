@@ -1,6 +1,7 @@
 package io.paddock.server.command.status;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
 
 /**
@@ -11,7 +12,7 @@ import io.paddock.server.command.servers.Member;
  * @param isStuck it has not caught up with the leader in time
  * @param progress of a server that is {@linkplain Role#STARTING starting}; otherwise null
  */
-record ServerRow(Member member, Role role, Long lag, boolean isStuck, Usage usage, String progress) {
+record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usage, String progress) {
 
     ServerRow starting(String newProgress) {
         return new ServerRow(member, Role.STARTING, null, false, usage, newProgress);

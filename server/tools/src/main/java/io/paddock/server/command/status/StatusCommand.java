@@ -1,5 +1,6 @@
 package io.paddock.server.command.status;
 
+import io.paddock.server.admin.ServerStatus.Resource;
 import io.paddock.server.command.servers.MemberSearch;
 import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.servers.ServerOptions;
@@ -73,7 +74,8 @@ public final class StatusCommand implements Subcommand {
         Table table = new Table("ID", "ADDRESS", "RELEASE", "ROLE", "ZXID", "LAG", "CONNS", "ZNODES", "TREE", "DISK")
                 .alignRight("LAG", "CONNS", "ZNODES", "TREE", "DISK");
         for (ServerRow row : rows) {
-            Usage usage = row.usage();
+            Resource tree = row.usage().tree();
+            Resource disk = row.usage().disk();
             table.add(
                     row.id(),
                     row.address(),
@@ -83,10 +85,8 @@ public final class StatusCommand implements Subcommand {
                     row.lag(),
                     row.connections(),
                     row.znodes(),
-                    usage.treePercent() == null
-                            ? usage.treeSize()
-                            : usage.treeSize() + " (" + usage.treePercent() + "%)",
-                    usage.diskPercent() == null ? null : usage.diskPercent() + "%");
+                    tree.percent() == null ? tree.size() : tree.size() + " (" + tree.percent() + "%)",
+                    disk.percent() == null ? null : disk.percent() + "%");
         }
         table.print(terminal);
         terminal.println();
@@ -121,9 +121,13 @@ public final class StatusCommand implements Subcommand {
         fields.put("drained", row.member().isRunning() ? row.member().isDrained() : null);
         fields.put("connections", row.connections());
         fields.put("znodes", row.znodes());
-        fields.put("tree_size", row.usage().treeSize());
-        fields.put("tree_percent", row.usage().treePercent());
-        fields.put("disk_percent", row.usage().diskPercent());
+        fields.put("tree_size", row.usage().tree().size());
+        fields.put("tree_percent", row.usage().tree().percent());
+        fields.put("disk_percent", row.usage().disk().percent());
+        fields.put("tree_bytes", row.usage().tree().bytes());
+        fields.put("tree_limit_bytes", row.usage().tree().limitBytes());
+        fields.put("disk_bytes", row.usage().disk().bytes());
+        fields.put("disk_limit_bytes", row.usage().disk().limitBytes());
         return fields;
     }
 }

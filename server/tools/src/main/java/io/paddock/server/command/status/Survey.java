@@ -3,6 +3,7 @@ package io.paddock.server.command.status;
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.servers.Parallel;
@@ -26,8 +27,8 @@ final class Survey {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     /** @param inSync what a leader knows of the other servers, by ID; it covers servers that are out of reach from here */
-    private record Details(Usage usage, Map<Long, Boolean> inSync) {
-        static final Details NONE = new Details(Usage.UNKNOWN, Map.of());
+    private record Details(Space usage, Map<Long, Boolean> inSync) {
+        static final Details NONE = new Details(Space.NONE, Map.of());
     }
 
     private final List<Member> members;
@@ -81,7 +82,7 @@ final class Survey {
         boolean isPaddock = member.status().isPaddock();
         String used = isPaddock ? probe.askIfAllowed(member.address(), "used") : "";
         String metrics = used.isEmpty() ? probe.askIfAllowed(member.address(), "mntr") : "";
-        Usage usage = used.isEmpty() ? Usage.ofMetrics(metrics) : Usage.ofUsed(used);
+        Space usage = used.isEmpty() ? Space.ofMetrics(metrics) : Space.ofUsed(used);
         Map<Long, Boolean> inSync = new HashMap<>();
         // The first response is older than the timeout of a silent server, which the leader may have dropped since.
         EnsembleView view = isPaddock && isLeader(member)

@@ -1,13 +1,15 @@
 package io.paddock.server.command.status;
 
-import io.paddock.common.tls.TlsRequired;
+import io.paddock.server.admin.ServerStatus.Resource;
+import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.probe.Lag;
+import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.ensemble.Ensemble;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,20 +43,20 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
                     problems);
         }
         Margin margin = margin(rows, ensemble, problems);
-        String restriction = active.stream()
-                .map(row -> row.usage().restriction())
-                .filter(Objects::nonNull)
+        Space full = active.stream()
+                .map(ServerRow::usage)
+                .filter(space -> space.restriction() != null)
                 .findFirst()
                 .orElse(null);
-        if (restriction != null) {
-            problems.add(0, restriction + " See docs/runbooks/heap-full.md and disk-full.md.");
+        if (full != null) {
+            problems.add(0, full.restriction() + runbook(full.isRestrictedByDisk()));
         }
         boolean refusesAll = active.stream().allMatch(row -> row.member().isDrained())
                 && rows.stream().noneMatch(row -> row.role().isUncertain());
         if (refusesAll) {
             problems.add(0, "Every serving server is drained, so clients cannot connect.");
         }
-        Exit exit = restriction != null || refusesAll ? Exit.CRITICAL : problems.isEmpty() ? Exit.OK : Exit.WARNING;
+        Exit exit = full != null || refusesAll ? Exit.CRITICAL : problems.isEmpty() ? Exit.OK : Exit.WARNING;
         return new Verdict(exit, margin.tolerated(), margin.summary(), problems);
     }
 
@@ -66,7 +68,7 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         if (rows.stream().noneMatch(row -> row.member().isRunning())) {
             return rows.stream().anyMatch(ServerRow::isRunning)
                     ? "No server responds yet. The local server opens its client port after it has loaded its data."
-                    : "No server responds. Check the address, and whether the port needs TLS. Otherwise start the servers.";
+                    : "No server responds.";
         }
         if (ensemble == null || ensemble.isQuorum(ids(rows, row -> row.role().isUncertain())::contains)) {
             return "No server that responded has a quorum, but other servers may." + NO_QUORUM;
@@ -86,8 +88,22 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
             }
             return new Margin(0, "The server is standalone, so it must not fail.");
         } else if (ensemble == null) {
-            problems.add(
-                    "No server has revealed the membership. Name a client port, or add conf to 4lw.commands.whitelist.");
+            if (rows.stream()
+                    .noneMatch(row ->
+                            row.member().isServing() && row.member().status().hidesMembers())) {
+                problems.add(
+                        "No server has revealed the membership. "
+                                + (rows.stream().allMatch(row -> row.member().address() == null)
+                                        ? "Name a client port in --server."
+                                        : "Add conf to 4lw.commands.whitelist, or pass credentials that may read /zookeeper/config."));
+            } else if (rows.size() < 3 || rows.stream().noneMatch(row -> row.role() == Role.LEADER)) {
+                problems.add(
+                        "ZooKeeper 3.4 does not reveal its members. Name all of them in --server, or run this on a server with only --config.");
+            } else {
+                return new Margin(
+                        null,
+                        "The ensemble has a quorum. ZooKeeper 3.4 does not reveal its size, so only the named servers were checked.");
+            }
             return new Margin(null, "The ensemble has a quorum. Its size is unknown.");
         }
         Set<Long> inSync = ids(
@@ -140,19 +156,27 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
             problems.add(name + " is not a member of the ensemble.");
         }
         if (member.isDrained()) {
-            problems.add(name + " is drained, and refuses sessions. After the maintenance, run paddock undrain.");
+            problems.add(
+                    name + " is drained, and refuses sessions. After the maintenance, run paddock undrain --server "
+                            + row.address() + ".");
         }
         if (row.isStuck()) {
             problems.add(name + " has not caught up with the leader within " + Lag.CATCH_UP.toMillis()
                     + " ms. See docs/runbooks/slow-writes.md.");
         }
-        row.usage().low().forEach(line -> problems.add(name + " is low on space. " + line + "."));
+        row.usage().resources().stream()
+                .filter(Resource::isLow)
+                .forEach(low -> problems.add(name + " is low on space. " + low.line() + "." + runbook(low.isDisk())));
+    }
+
+    private static String runbook(boolean disk) {
+        return disk ? " See docs/runbooks/disk-full.md." : " See docs/runbooks/heap-full.md.";
     }
 
     /** Returns the rest of a sentence about the server, or null if it is well. */
     private static String availability(ServerRow row) {
         Member member = row.member();
-        String failure = member.status() == null || member.isRunning() ? "" : " " + failure(member);
+        String failure = member.status() == null || member.isRunning() ? "" : " " + failure(row);
         return switch (row.role()) {
             case LEADER ->
                 failure.isEmpty()
@@ -169,12 +193,16 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         };
     }
 
-    /** The probe's advice on TLS is for another program's arguments. */
-    private static String failure(Member member) {
-        String problem = member.status().problem();
-        return member.status().failedWith(TlsRequired.class)
-                ? "The port requires TLS. Pass zookeeper.client.secure=true and the stores with --client-configuration."
-                : problem + (problem.endsWith(".") ? "" : ".");
+    private static String failure(ServerRow row) {
+        Status status = row.member().status();
+        String problem = status.problem() + (status.problem().endsWith(".") ? "" : ".");
+        boolean isElsewhere = row.role().isActive() && status.failedWith(ConnectException.class);
+        return status.server() == null
+                ? problem
+                : problem + " "
+                        + (isElsewhere
+                                ? "Add the address that its clients use to --server, or open the firewall."
+                                : status.remedy());
     }
 
     private static String reason(Member member) {

@@ -1,6 +1,5 @@
 package io.paddock.server.doctor.installation;
 
-import io.paddock.server.config.TlsConfig;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Setting;
@@ -31,13 +30,11 @@ final class ConfigProblems {
             report.blocker(Check.CUSTOM_PROVIDER, subject, message, remedy);
         } else if (problem.severity().refuses()) {
             report.blocker(Check.CONFIG, subject, message, remedy);
-        } else if (problem.text().endsWith(TlsConfig.REFUSES_ALL)) {
+        } else if (problem.kind() == Problem.Kind.TLS_UNUSABLE) {
             report.blocker(Check.TLS, subject, message, remedy);
         } else if (problem.severity() != Problem.Severity.INFO) {
-            boolean ignored =
-                    problem.text().startsWith("Unknown key") || problem.text().contains("no effect");
-            boolean voters =
-                    key.startsWith(Keys.SERVER) && problem.text().matches(".*(odd number of|at least 3) servers.*");
+            boolean ignored = problem.kind() == Problem.Kind.NO_EFFECT;
+            boolean voters = problem.kind() == Problem.Kind.VOTER_COUNT;
             report.warning(
                     ignored ? Check.NO_EFFECT : voters ? Check.VOTERS : Check.CONFIG,
                     subject,

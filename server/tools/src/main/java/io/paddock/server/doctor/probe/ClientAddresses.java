@@ -36,7 +36,7 @@ public final class ClientAddresses {
         return peer.addresses().get(0).host();
     }
 
-    private static boolean isLoopback(String host) {
+    public static boolean isLoopback(String host) {
         return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
     }
 }

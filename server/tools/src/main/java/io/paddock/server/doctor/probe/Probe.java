@@ -44,7 +44,7 @@ public record Probe(SSLContext tls) {
     public String ask(Server server, String command) throws IOException {
         String response = FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls);
         if (ServerStatus.isNotAllowed(response)) {
-            throw new IOException("The server does not allow the command " + command + ".");
+            throw new NotAllowed(command);
         }
         return response;
     }
@@ -70,6 +70,19 @@ public record Probe(SSLContext tls) {
                         .map(X509Certificate.class::cast)
                         .toList();
             }
+        }
+    }
+
+    /** Returns what helps after {@link #ask} has failed. */
+    public static String remedy(String command, IOException failure) {
+        return failure instanceof NotAllowed
+                ? "Add " + command + " to 4lw.commands.whitelist in the server's zoo.cfg, and restart it."
+                : "Check the server's load and its log, and run the check again.";
+    }
+
+    private static final class NotAllowed extends IOException {
+        NotAllowed(String command) {
+            super("The server does not allow the command " + command + ".");
         }
     }
 }

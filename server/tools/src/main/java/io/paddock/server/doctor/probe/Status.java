@@ -6,6 +6,9 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.doctor.report.Report;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
@@ -57,6 +60,25 @@ public record Status(Server server, String response, IOException failure) {
         return isRunningButNotServing()
                 ? "The server is running but not serving. It is starting, or has no quorum."
                 : "The port did not answer srvr. It may require TLS, be at its connection limit, or belong to another program.";
+    }
+
+    /** Returns a sentence on what helps if the server has not responded. */
+    public String remedy() {
+        if (failedWith(TlsRequired.class)) {
+            return "Pass zookeeper.client.secure=true and the zookeeper.ssl.* stores with --client-configuration.";
+        } else if (failedWith(UnknownHostException.class)) {
+            return "Correct the name, or pass an address that this machine can resolve with --server.";
+        } else if (failedWith(ConnectException.class)) {
+            return "Start the server if it is stopped. Otherwise check the port, its clientPortAddress and the firewall.";
+        } else if (failedWith(SocketTimeoutException.class)) {
+            return "Check its host, its log and the firewall. A TLS port of ZooKeeper needs --client-configuration.";
+        }
+        return "Check that the port and the TLS settings of --client-configuration match. The server's log says more.";
+    }
+
+    /** ZooKeeper 3.4 has no command and no znode that lists the members. */
+    public boolean hidesMembers() {
+        return version().filter(version -> !version.revealsMembers()).isPresent();
     }
 
     /** Names the way to Paddock from an older ZooKeeper. */

@@ -111,10 +111,7 @@ record DataComparison(Probe probe, Report report) {
                 responded.add(server);
             } catch (IOException e) {
                 report.skip(
-                        Check.DATA,
-                        server,
-                        e.getMessage() + " Its digest was not compared.",
-                        "Add hash to 4lw.commands.whitelist in the server's zoo.cfg, and restart it.");
+                        Check.DATA, server, e.getMessage() + " Its digest was not compared.", Probe.remedy("hash", e));
             }
         }
         // Each server is compared at the newest zxid that it shares with another.

@@ -3,7 +3,6 @@ package io.paddock.server.doctor.running;
 import io.paddock.client.Client;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
-import io.paddock.common.tls.TlsRequired;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.servers.MemberSearch;
@@ -142,27 +141,12 @@ public final class EnsembleDoctor {
     }
 
     private void reportDown(Status status, Severity severity) {
-        if (status.isRunningButNotServing()) {
-            report.add(
-                    severity,
-                    Check.AVAILABILITY,
-                    status.server(),
-                    status.problem(),
-                    "If the server does not serve soon, follow docs/runbooks/no-quorum.md.");
-            return;
-        }
-        boolean needsTls = status.failedWith(TlsRequired.class);
-        report.add(
-                severity,
-                Check.AVAILABILITY,
-                status.server(),
-                needsTls ? "The port requires TLS." : status.problem(),
-                needsTls
-                        ? "Pass zookeeper.client.secure=true and the zookeeper.ssl.* stores with -client-configuration."
-                        : "Start the server, or read its log. If no server has a quorum, see docs/runbooks/no-quorum.md."
-                                + (probe.tls() == null && status.response().isEmpty()
-                                        ? " If the port uses TLS, add -client-configuration."
-                                        : ""));
+        String remedy = !status.isRunningButNotServing()
+                ? status.remedy()
+                : serving.stream().anyMatch(server -> server.status().mode().hasQuorum())
+                        ? "The others have a quorum. Read this server's log, and check that it reaches their quorum and election ports."
+                        : "If the server does not serve soon, follow docs/runbooks/no-quorum.md.";
+        report.add(severity, Check.AVAILABILITY, status.server(), status.problem(), remedy);
     }
 
     /** Returns the heap that the scanned znodes take in Paddock. */
@@ -175,7 +159,7 @@ public final class EnsembleDoctor {
                 .callbackExecutor(Runnable::run)
                 .open()) {
             new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
-                    .run(target.chroot().isEmpty() ? "/" : target.chroot(), report);
+                    .run(target.chroot().isEmpty() ? "/" : target.chroot(), settings.usesSasl(), report);
         }
         checks.report(report);
         return checks.treeBytes();

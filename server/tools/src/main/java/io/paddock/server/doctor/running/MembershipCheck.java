@@ -62,7 +62,9 @@ final class MembershipCheck {
                     Check.VOTERS,
                     "ensemble",
                     "Neither conf nor /zookeeper/config provided the member list.",
-                    "Add conf to 4lw.commands.whitelist.");
+                    servers.get(0).status().hidesMembers()
+                            ? "ZooKeeper 3.4 does not reveal it. Run zkDoctor.sh with a server's zoo.cfg."
+                            : "Add conf to 4lw.commands.whitelist.");
         }
     }
 
@@ -116,7 +118,7 @@ final class MembershipCheck {
                         Check.AVAILABILITY,
                         server.address(),
                         "The server is drained, and refuses client sessions.",
-                        "When the maintenance is over, run zkMember.sh undrain on that server.");
+                        "When the maintenance is over, run paddock undrain --server " + server.address() + ".");
             }
         }
     }

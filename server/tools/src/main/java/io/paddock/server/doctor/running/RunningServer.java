@@ -47,11 +47,7 @@ record RunningServer(
         try {
             return probe.ask(status.server(), command);
         } catch (IOException e) {
-            report.skip(
-                    check,
-                    status.server(),
-                    e.getMessage() + " " + consequence,
-                    "Add " + command + " to 4lw.commands.whitelist in the server's zoo.cfg, and restart it.");
+            report.skip(check, status.server(), e.getMessage() + " " + consequence, Probe.remedy(command, e));
             return "";
         }
     }

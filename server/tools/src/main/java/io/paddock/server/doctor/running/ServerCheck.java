@@ -1,6 +1,8 @@
 package io.paddock.server.doctor.running;
 
 import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus.Resource;
+import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.doctor.probe.CertificateExpiry;
 import io.paddock.server.doctor.probe.HeapNeed;
@@ -11,8 +13,6 @@ import io.paddock.server.space.SizeText;
 import io.paddock.server.tree.Footprint;
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Checks one running server. The thresholds are those of the alerts in docs/operations/monitoring.md. */
 record ServerCheck(RunningServer server, Report report) {
@@ -22,8 +22,6 @@ record ServerCheck(RunningServer server, Report report) {
     /** The first fsyncs of a server also create files, and are slower. */
     private static final int FSYNC_SAMPLES_MIN = 20;
 
-    private static final Pattern SPACE_ROW = Pattern.compile("(?m)^([^:\n]+): .* \\((\\d{1,9})%\\).*$");
-    private static final Pattern OUT_OF_SPACE = Pattern.compile("(?m)^Out of .*$");
     private static final int HEAP_PERCENT_MAX = 90;
     private static final String HEAP_REMEDY = "Raise ZK_SERVER_HEAP, or delete data. See docs/runbooks/heap-full.md.";
     private static final String DISK_REMEDY =
@@ -82,38 +80,30 @@ record ServerCheck(RunningServer server, Report report) {
                     Check.FSYNC,
                     server.address(),
                     "The response to mntr has no fsync time.",
-                    "Use the default or the Prometheus metrics provider.");
+                    "ZooKeeper reports it from 3.6 on, with the default or the Prometheus metrics provider. Otherwise search its log for fsync-ing.");
         }
     }
 
     private void checkPaddockSpace() {
-        SPACE_ROW.matcher(server.space()).results().forEach(row -> {
-            boolean disk = row.group(1).startsWith("Disk");
-            double percentMax = row.group(1).startsWith("Heap") ? HEAP_PERCENT_MAX : 100 * SpaceReport.WARN_SHARE;
-            if (Integer.parseInt(row.group(2)) >= percentMax) {
+        Space space = Space.ofUsed(server.space());
+        for (Resource row : space.resources()) {
+            double percentMax = row.isHeap() ? HEAP_PERCENT_MAX : 100 * SpaceReport.WARN_SHARE;
+            if (row.percent() != null && row.percent() >= percentMax) {
                 report.warning(
-                        disk ? Check.DISK : Check.HEAP,
+                        row.isDisk() ? Check.DISK : Check.HEAP,
                         server.address(),
-                        row.group() + ".",
-                        disk ? DISK_REMEDY : HEAP_REMEDY);
+                        row.line() + ".",
+                        row.isDisk() ? DISK_REMEDY : HEAP_REMEDY);
             }
-        });
-        Matcher full = OUT_OF_SPACE.matcher(server.space());
-        if (full.find()) {
-            report.blocker(
-                    full.group().contains("disk") || !isTreeNearLimit() ? Check.DISK : Check.HEAP,
-                    server.address(),
-                    full.group(),
-                    "The command used shows whether the tree or a disk is full on each server. See docs/operations/limits.md.");
         }
-    }
-
-    private boolean isTreeNearLimit() {
-        return SPACE_ROW
-                .matcher(server.space())
-                .results()
-                .anyMatch(row ->
-                        row.group(1).equals("Tree") && Integer.parseInt(row.group(2)) >= 100 * SpaceReport.WARN_SHARE);
+        if (space.restriction() != null) {
+            boolean disk = space.isRestrictedByDisk();
+            report.blocker(
+                    disk ? Check.DISK : Check.HEAP,
+                    server.address(),
+                    space.restriction(),
+                    "paddock status shows which servers are full. " + (disk ? DISK_REMEDY : HEAP_REMEDY));
+        }
     }
 
     /** ZooKeeper reports no live heap. It needs more for a tree than Paddock does, so Paddock's limit is a lower bound. */
@@ -150,7 +140,7 @@ record ServerCheck(RunningServer server, Report report) {
                         Check.CERTIFICATE,
                         server.address(),
                         "The TLS handshake failed: " + e.getMessage(),
-                        "Run zkDoctor.sh again.");
+                        "Run zkDoctor.sh with the zoo.cfg of that server, which reads its stores.");
             }
         }
     }

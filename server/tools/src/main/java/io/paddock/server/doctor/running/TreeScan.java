@@ -85,7 +85,7 @@ final class TreeScan {
         return (int) Math.min(1 << 30, HeapBudget.SHARES.heapBytes() / 8);
     }
 
-    void run(String from, Report report) throws InterruptedException {
+    void run(String from, boolean usesSasl, Report report) throws InterruptedException {
         root = from;
         try {
             Optional<Stat> stat = client.blocking().await(client.exists(root));
@@ -96,8 +96,14 @@ final class TreeScan {
             onStat(root, stat.get());
             walk();
         } catch (ClientException e) {
-            if (e.is(ErrorCode.NO_AUTH) || e.reason().contains("requires authentication")) {
+            if (e.is(ErrorCode.NO_AUTH)) {
                 denied.add(root);
+            } else if (e.is(ErrorCode.AUTH_FAILED) && !usesSasl) {
+                report.skip(
+                        Check.ZNODES,
+                        root,
+                        "These credentials cannot open a session: " + e.reason() + ".",
+                        "For SASL or Kerberos, add -Djava.security.auth.login.config=FILE to CLIENT_JVMFLAGS. For another scheme, set ZOO_AUTH.");
             } else {
                 report.warning(
                         Check.ZNODES,
@@ -111,7 +117,7 @@ final class TreeScan {
                     Check.ZNODES,
                     denied,
                     "These credentials may not read these znodes, so their subtrees were not scanned.",
-                    "Authenticate as a super user, for example with ZOO_AUTH='digest super:PASSWORD'.");
+                    "Authenticate as a super user: by its certificate, its JAAS file, or ZOO_AUTH='digest super:PASSWORD'.");
         }
         if (tooLong.count > 0) {
             report.skip(

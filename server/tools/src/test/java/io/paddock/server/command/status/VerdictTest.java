@@ -3,6 +3,7 @@ package io.paddock.server.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.probe.Status;
@@ -36,7 +37,7 @@ class VerdictTest {
         StringBuilder members = new StringBuilder(rule == null ? "" : rule.replace(' ', '\n'));
         for (String role : roles.split(" ", -1)) {
             int id = rows.size() + 1;
-            rows.add(row(id, Role.valueOf(role), Usage.UNKNOWN));
+            rows.add(row(id, Role.valueOf(role), Space.NONE));
             members.append("\nserver." + id + "=zk" + id + ":1:2");
         }
         Verdict verdict = Verdict.of(rows, EnsembleText.read(members.toString()));
@@ -52,16 +53,35 @@ class VerdictTest {
                 Disk of dataLogDir: 9.9 GB of 10.0 GB (99%), 100 MB free, reserve 64.0 MB
                 Low: Disk of dataLogDir
                 """;
-        assertThat(Usage.ofUsed(used)).returns(20, Usage::treePercent).returns(99, Usage::diskPercent);
-        Verdict low = Verdict.of(List.of(row(1, Role.STANDALONE, Usage.ofUsed(used))), null);
+        assertThat(Space.ofUsed(used))
+                .returns(20L, space -> space.tree().percent())
+                .returns(99L, space -> space.disk().percent());
+        Verdict low = Verdict.of(List.of(row(1, Role.STANDALONE, Space.ofUsed(used))), null);
         assertThat(low.exit()).isEqualTo(Exit.WARNING);
         assertThat(low.problems()).singleElement().asString().contains("Disk of dataLogDir: 9.9 GB");
-        Usage full = Usage.ofUsed(used + "Out of disk space: all writes fail, except for deletes.\n");
+        Space full = Space.ofUsed(used + "Out of disk space: all writes fail, except for deletes.\n");
         assertThat(Verdict.of(List.of(row(1, Role.STANDALONE, full)), null).exit())
                 .isEqualTo(Exit.CRITICAL);
     }
 
-    private static ServerRow row(long id, Role role, Usage usage) {
+    @Test
+    void zooKeeper34IsHealthyOnceItsServersAreNamed() {
+        List<ServerRow> rows = new ArrayList<>();
+        for (Role role : List.of(Role.LEADER, Role.FOLLOWER, Role.FOLLOWER)) {
+            Member member = row(rows.size(), role, Space.NONE).member();
+            Status old = new Status(
+                    member.address(), "Zookeeper version: 3.4.6-1569965, built on\nMode: " + role.text(), null);
+            rows.add(new ServerRow(member.withStatus(old), role, null, false, Space.NONE, null));
+        }
+        assertThat(Verdict.of(rows, null).exit()).isEqualTo(Exit.OK);
+        assertThat(Verdict.of(rows.subList(0, 1), null).problems())
+                .singleElement()
+                .asString()
+                .contains("Name all")
+                .doesNotContain("whitelist");
+    }
+
+    private static ServerRow row(long id, Role role, Space usage) {
         Server address = new Server("zk" + id, 2181);
         Status status = switch (role) {
             case UNKNOWN -> null;

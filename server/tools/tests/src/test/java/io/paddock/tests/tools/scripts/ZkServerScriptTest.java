@@ -68,8 +68,10 @@ class ZkServerScriptTest extends WithOneServer {
         assertThat(serving.err()).startsWith(server.preamble());
         assertThat(serving.err().substring(server.preamble().length()))
                 .isNotEmpty()
-                .hasLineCount(
-                        (int) FourLetterWord.ask(server.port(), "used").lines().count())
+                .hasLineCount((int) FourLetterWord.ask(server.port(), "used")
+                        .lines()
+                        .filter(line -> !line.startsWith("Bytes:"))
+                        .count())
                 .containsPattern("^Tree: .* of .* MB \\(0%\\)\n")
                 .contains("\nWatches and connections: ", "\nHeap after GC: ", "\nDisk: ")
                 .doesNotContainPattern("(?i)mode|leader|follower|observer|standalone|running|error|refused");
