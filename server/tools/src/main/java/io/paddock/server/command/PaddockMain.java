@@ -9,6 +9,7 @@ import io.paddock.server.command.local.BackupCommand;
 import io.paddock.server.command.local.InitCommand;
 import io.paddock.server.command.local.PurgeCommand;
 import io.paddock.server.command.member.MaintenanceCommand;
+import io.paddock.server.command.member.MemberCommand;
 import io.paddock.server.command.scripts.ScriptCommands;
 import io.paddock.server.command.session.SessionCommand;
 import io.paddock.server.command.session.SessionsCommand;
@@ -49,6 +50,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             MaintenanceCommand.Undrain.class,
             MaintenanceCommand.Transfer.class,
             MaintenanceCommand.Shed.class,
+            MemberCommand.class,
             DoctorCommand.class,
             BackupCommand.class,
             PurgeCommand.class,

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Why an ensemble has called a change of its members bad. The protocol has one number for all reasons, so the usual ones are looked for
  * again here, for the servers of any make.
  */
-final class RefusedChange {
+public final class RefusedChange {
 
     private static final String UNKNOWN = "The leader's log says why.";
 
@@ -28,7 +28,7 @@ final class RefusedChange {
     private RefusedChange() {}
 
     /** A sentence. */
-    static String why(BlockingClient ensemble, Reconfiguration change) throws InterruptedException {
+    public static String why(BlockingClient ensemble, Reconfiguration change) throws InterruptedException {
         try {
             return why(ensemble.getConfig().text(), change);
         } catch (ClientException unreadable) {

@@ -1,84 +1,103 @@
 package io.paddock.server.command.member;
 
-import io.paddock.client.ConnectString.Server;
-import io.paddock.client.FourLetterWord;
-import io.paddock.client.cli.ensemble.MemberSteps;
 import io.paddock.server.command.local.ServerProcess;
+import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.doctor.probe.Status;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLException;
 
-/**
- * The server of this machine. Its configuration is read again for each question, because the commands rewrite it.
- *
- * @param bin the directory of the scripts
- * @param config may not exist yet
- * @param defaultData the data directory of the built-in defaults
- * @param hadProcess {@code zkServer.sh} had started a server that was still running when this command began
- */
-record LocalServer(Path bin, Path config, Path defaultData, boolean hadProcess) {
+/** The server of this machine. Its configuration is read again for each question, because the commands rewrite it. Used by the main thread. */
+class LocalServer {
 
-    MemberSteps.Local clientPort() throws IOException {
-        LocalConfig local = LocalConfig.read(config);
-        return new MemberSteps.Local(
-                local.clientAddress().toString(), local.values().isSecure());
+    final Terminal terminal;
+    final ClientSettings settings;
+
+    /** May not exist yet. */
+    final Path config;
+
+    LocalServer(Terminal terminal, ClientSettings settings) {
+        this.terminal = terminal;
+        this.settings = settings;
+        this.config = Path.of(variable("PADDOCK_CONFIG_FILE"));
     }
 
-    String id() throws IOException {
-        return LocalConfig.read(config).values().myid();
+    final String variable(String name) {
+        return terminal.environment().getOrDefault(name, "");
     }
 
-    /** A service manager, or {@code start-foreground}, leaves no PID file. */
-    boolean isRunByOthers() throws IOException {
-        LocalConfig local = LocalConfig.read(config);
-        Server address = local.clientAddress();
+    ServerFile file() throws IOException {
+        return ServerFile.read(config, Path.of(variable("ZOOKEEPER_PREFIX"), "data"));
+    }
+
+    /** Prints at once, because the scripts write to the same stream. */
+    void print(String text) {
         try {
-            return !hadProcess
-                    && !(local.values().isSecure()
-                                    ? FourLetterWord.askOverTls(address.host(), address.port(), "srvr")
-                                    : FourLetterWord.ask(address.host(), address.port(), "srvr"))
-                            .isEmpty();
-        } catch (IOException noServer) {
-            return false;
+            text.lines().forEach(terminal::println);
+            terminal.flush();
+        } catch (Terminal.OutputClosed | UncheckedIOException e) {
+            // A closed terminal must not leave a change half done.
         }
     }
 
-    /** Returns -1 if there is no PID file. */
-    long pid() throws IOException {
-        String chosen = System.getenv().getOrDefault("PADDOCK_PID_FILE", "");
-        Path file = chosen.isEmpty()
-                ? Path.of(LocalConfig.read(config).values().pidDirectory(), "zookeeper_server.pid")
-                : Path.of(chosen);
-        String text = Files.isRegularFile(file) ? Files.readString(file).strip() : "";
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+    /** Returns the process that {@code zkServer.sh} has started. */
+    Optional<ProcessHandle> process() throws IOException {
+        return finder().find();
     }
 
-    /** Runs {@code zkServer.sh}, and returns its exit code. */
-    int run(String action, Map<String, String> variables) throws IOException {
-        return await(variables, bin.resolve("zkServer.sh").toString(), action, config.toString());
+    CompletableFuture<?> exit() throws IOException {
+        return process().map(ProcessHandle::onExit).orElse(CompletableFuture.completedFuture(null));
+    }
+
+    private ServerProcess finder() throws IOException {
+        String name = Files.exists(config) ? config.toString() : "";
+        return ServerProcess.of(LocalConfig.read(name), terminal.environment());
+    }
+    /** Also finds a server without a PID file, as a service manager or {@code start-foreground} runs it. */
+
+    boolean responds() throws IOException {
+        LocalConfig local = LocalConfig.read(config);
+        Status status = settings.forPort(local.values().isSecure()).probe().statusOf(local.clientAddress());
+        return !status.response().isEmpty() || status.failedWith(SSLException.class);
+    }
+
+    /** Runs {@code zkServer.sh}. */
+    Exit run(String action) throws IOException {
+        // Only a join uses start. Its rollback may remove the configuration, so it is recorded later.
+        Map<String, String> variables =
+                action.equals("start") ? Map.of("PADDOCK_SKIP_CONFIG_RECORD", "true") : Map.of();
+        return await(variables, variable("ZOOBINDIR") + "/zkServer.sh", action, config.toString());
     }
 
     /** Stops the server, even if the user presses Ctrl-C again. */
-    boolean stopDespiteSignals() throws IOException {
-        return bash("trap '' INT TERM HUP; exec \"$0/zkServer.sh\" stop \"$1\"") == 0;
+    Exit stopDespiteSignals() throws IOException {
+        return Files.notExists(finder().pidFile())
+                ? Exit.OK
+                : bash("trap '' INT TERM HUP; exec \"$0/zkServer.sh\" stop \"$1\"");
     }
 
     /** From then on the installation refuses to run with the built-in defaults. */
     void recordConfiguration() throws IOException {
-        bash("ZOOKEEPER_PREFIX=$0/..; . \"$0/zkDefaults.sh\"; record_config \"$1\"");
+        bash(". \"$0/zkDefaults.sh\"; record_config \"$1\"");
     }
 
-    private int bash(String commands) throws IOException {
-        return await(Map.of(), "bash", "-c", commands, bin.toString(), config.toString());
+    private Exit bash(String commands) throws IOException {
+        return await(Map.of(), "bash", "-c", commands, variable("ZOOBINDIR"), config.toString());
     }
 
     /** An interrupt does not end the wait: a rollback needs the PID file that a start writes. */
-    private static int await(Map<String, String> variables, String... command) throws IOException {
+    private static Exit await(Map<String, String> variables, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         ServerProcess.restoreEnvironment(builder.environment());
         builder.environment().putAll(variables);
-        return builder.start().onExit().join().exitValue();
+        return builder.start().onExit().join().exitValue() == 0 ? Exit.OK : Exit.FAILED;
     }
 }

@@ -14,9 +14,6 @@ public final class ScriptCommands {
     private static final String USER = "--user NAME: Ask for the password of this digest user.";
     private static final String AUTH = "--auth-file FILE: A file with 'digest user:password'; default: $ZOO_AUTH.";
     private static final String JSON = "--json: Print JSON.";
-    private static final String ID = "--id NUMBER: The server's ID; default: the one in myid, or the next free one.";
-    private static final String HOST = "--host NAME: The name or address that the other servers connect to.";
-    private static final String PORTS = "--ports PORTS: The quorum and election port; default: 2888:3888.";
     private static final String SNAPSHOT = "FILE: A snapshot.";
 
     private ScriptCommands() {}
@@ -28,7 +25,6 @@ public final class ScriptCommands {
                 command("restart", "Stop and start the server"),
                 command("run", "Run the server in the foreground"),
                 shell(),
-                member(),
                 log(),
                 snapshot());
     }
@@ -50,27 +46,6 @@ public final class ScriptCommands {
                 "--log FILE: Write the log to a file.",
                 "--raw: Print on a terminal as in a pipe.",
                 JSON);
-    }
-
-    private static CommandSpec member() {
-        return group(
-                "member",
-                "Add this server to an ensemble, or remove it",
-                command("begin", "Make this standalone server the first member of an ensemble", ID, HOST, PORTS, TLS),
-                command(
-                        "join",
-                        "Start this server, and add it to an ensemble",
-                        "[ADDRESSES]: Client ports of the ensemble.",
-                        "--server ADDRESSES: The same, as an option.",
-                        ID,
-                        HOST,
-                        PORTS,
-                        "--observer: Join without a vote.",
-                        "--timeout SECONDS: Give up and roll back after this time; default: 600.",
-                        TLS,
-                        USER,
-                        AUTH),
-                command("leave", "Remove this server from its ensemble, and stop it", TLS, USER, AUTH));
     }
 
     private static CommandSpec log() {

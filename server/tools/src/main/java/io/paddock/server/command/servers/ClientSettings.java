@@ -45,12 +45,16 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
 
     /** Returns these settings for a port with or without TLS. */
     public ClientSettings forPort(boolean secure) {
+        return with(SECURE, secure);
+    }
+
+    public ClientSettings with(String key, boolean value) {
         Properties changed = new Properties(properties);
-        changed.setProperty(SECURE, Boolean.toString(secure));
+        changed.setProperty(key, Boolean.toString(value));
         return new ClientSettings(changed, auth, wantsTls);
     }
 
-    boolean withholdsPassword() {
+    public boolean withholdsPassword() {
         return wantsTls && !usesTls() && !auth.isBlank();
     }
 

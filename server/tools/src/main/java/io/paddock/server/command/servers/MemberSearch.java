@@ -284,7 +284,7 @@ public final class MemberSearch {
     }
 
     /** The address is null if it is unresolved. */
-    static boolean isThisMachine(InetAddress address) {
+    public static boolean isThisMachine(InetAddress address) {
         try {
             return address != null
                     && (address.isLoopbackAddress()

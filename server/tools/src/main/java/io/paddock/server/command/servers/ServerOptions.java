@@ -3,19 +3,12 @@ package io.paddock.server.command.servers;
 import io.paddock.client.Client;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
-import io.paddock.common.TextFile;
 import io.paddock.common.login.JaasSection;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.StringWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,31 +20,13 @@ import picocli.CommandLine.Option;
  *
  * <p>No option takes a password, because other users of the machine can see the command line.
  */
-public final class ServerOptions {
-
-    private static final int AUTH_BYTES_MAX = 64 << 10;
+public final class ServerOptions extends ClientOptions {
 
     @Option(
             names = {"-s", "--server"},
             paramLabel = "ADDRESSES",
             description = "host:port or an AdminServer URL; default: the local server.")
     String server;
-
-    @Option(
-            names = "--client-configuration",
-            paramLabel = "FILE",
-            description = "Client properties, such as the TLS stores.")
-    Path clientConfiguration;
-
-    /** The script takes this option out, asks at the terminal and sets {@code ZOO_AUTH}. It passes on only a wrong use. */
-    @Option(names = "--user", paramLabel = "NAME", description = "Ask for the password of this digest user.")
-    String user;
-
-    @Option(
-            names = "--auth-file",
-            paramLabel = "FILE",
-            description = "A file with 'digest user:password'; default: $ZOO_AUTH.")
-    Path authFile;
 
     /** Read once, because a file may be a pipe. */
     private ClientSettings settings;
@@ -134,45 +109,13 @@ public final class ServerOptions {
     /** Returns the client properties and the credentials. */
     public ClientSettings settings(Terminal terminal) throws IOException {
         if (settings == null) {
-            settings = ClientSettings.read(
-                    Objects.toString(clientConfiguration, null), System.getProperties(), credentials(terminal));
+            settings = read(terminal);
             if (server == null) {
                 // The local address is the plaintext port if there is one, whatever the clients' properties say.
                 settings = settings.forPort(LocalConfig.read(terminal).values().isSecure());
             }
         }
         return settings;
-    }
-
-    /** Returns a scheme and credentials with one space between them, or an empty string. */
-    private String credentials(Terminal terminal) throws IOException {
-        if (user != null) {
-            throw new UsageError(
-                    "--user takes only the name, and excludes --auth-file. The command asks for the password.");
-        }
-        String text = authFile == null ? terminal.environment().getOrDefault("ZOO_AUTH", "") : readAuthFile();
-        String credentials = text.strip().replaceFirst("[ \t]+", " ");
-        boolean isMalformed = credentials.chars().anyMatch(Character::isISOControl)
-                || (!credentials.contains(" ")
-                        && (credentials.contains(":") || (credentials.isEmpty() && authFile != null)));
-        if (isMalformed) {
-            throw new IOException((authFile == null ? "ZOO_AUTH" : authFile)
-                    + " must hold one line with a scheme and credentials, such as 'digest super:password'.");
-        }
-        return credentials;
-    }
-
-    private String readAuthFile() throws IOException {
-        try (InputStream in = Files.newInputStream(authFile)) {
-            byte[] bytes = in.readNBytes(AUTH_BYTES_MAX + 1);
-            if (bytes.length > AUTH_BYTES_MAX) {
-                throw new IOException(authFile + " has more than " + AUTH_BYTES_MAX + " bytes of credentials.");
-            }
-            StringWriter text = new StringWriter();
-            TextFile.reader(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8)
-                    .transferTo(text);
-            return text.toString();
-        }
     }
 
     private static List<Server> connectString(String text) {

@@ -37,6 +37,8 @@ class HelpTest extends WithOneServer {
     private static final String OPTION = "(?<![\\w-])(--?[a-z?][a-z-]*)";
 
     private static final Map<String, String> ALIASES = Map.of(
+            "member",
+            "zkMember.sh",
             "init",
             "zkServer-initialize.sh",
             "purge",
@@ -72,11 +74,6 @@ class HelpTest extends WithOneServer {
                         "is unknown",
                         List.of("--help OPTION VALUE"),
                         List.of(ENV, CLI + "StartOptions.java")),
-                new Tool(
-                        "zkMember.sh",
-                        "unexpected argument \"-|\\AUsage",
-                        List.of("join OPTION VALUE too many", "drain OPTION VALUE too many"),
-                        List.of(ENV, CLI + "ensemble/JoinArguments.java", SERVER + "command/member/MemberMain.java")),
                 new Tool(
                         "zkTxnLogToolkit.sh",
                         UNRECOGNIZED,
@@ -142,7 +139,6 @@ class HelpTest extends WithOneServer {
     @CsvSource(delimiter = ';', textBlock = """
             zkServer.sh   ; \\{(.*)}             ; bin/zkServer.sh   ; (?m)^  (start [a-z |-]+)\\)
             zkEnsemble.sh ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/command/demo/DemoCommand.java ; case ("[a-z]+") ->
-            zkMember.sh   ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/command/member/MemberMain.java ; case ("[a-z][a-z", ]+) ->
             """)
     void theHelpListsExactlyTheCommandsOfTheParser(String script, String inHelp, String parser, String inParser)
             throws IOException {
@@ -175,7 +171,7 @@ class HelpTest extends WithOneServer {
 
     /** {@code paddock} declares the options of these scripts for its own help and for the completion. */
     @ParameterizedTest
-    @CsvSource({"member, zkMember.sh", "shell, zkCli.sh", "log, zkTxnLogToolkit.sh"})
+    @CsvSource({"shell, zkCli.sh", "log, zkTxnLogToolkit.sh"})
     void paddockOffersOnlyOptionsThatItsScriptHas(String command, String script) throws IOException {
         CommandLine parent = PaddockMain.parser().getSubcommands().get(command);
         Set<String> offered = Stream.concat(Stream.of(parent), parent.getSubcommands().values().stream())

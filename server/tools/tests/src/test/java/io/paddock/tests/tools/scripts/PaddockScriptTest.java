@@ -54,7 +54,7 @@ class PaddockScriptTest {
             snapshot summary f / 1                  | zkSnapshotRecursiveSummaryToolkit.sh f / 1
             snapshot compare --left a               | zkSnapshotComparer.sh --left a
             demo --port 1 start                     | PaddockMain demo --port 1 start
-            member join -s a:1 --id 2               | join --id 2 a:1
+            member join -s a:1 --id 2               | PaddockMain member join --id 2 -s a:1
             member leave -s a:1                     | PaddockMain member leave -s a:1
             doctor --json --server=a:1              | PaddockMain doctor --json --server a:1
             doctor conf                             | PaddockMain doctor conf

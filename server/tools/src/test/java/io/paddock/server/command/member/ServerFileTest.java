@@ -1,7 +1,9 @@
-package io.paddock.client.cli.ensemble;
+package io.paddock.server.command.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,26 +32,28 @@ class ServerFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '~', textBlock = """
-            clientPort=7                                   ~ ;7           ~ ;7
+            clientPort=7                                   ~ ;0.0.0.0:7   ~ ;0.0.0.0:7
             clientPort=7,clientPortAddress=::1             ~ ;[::1]:7     ~ ;[::1]:7
             clientPort=9,server.2=b:1:2;10.0.0.2:9         ~ ;10.0.0.2:9  ~ ;10.0.0.2:9
-            clientPort=7,secureClientPort=8                ~ ;7           ~ ;7;8
+            clientPort=7,secureClientPort=8                ~ ;0.0.0.0:7   ~ ;0.0.0.0:7;0.0.0.0:8
             secureClientPort=8,secureClientPortAddress=a   ~ ;;a:8        ~ ;;a:8
-            secureClientPort=8,server.2=b:1:2;9            ~ ;9           ~ ;9;8
+            secureClientPort=8,server.2=b:1:2;9            ~ ;0.0.0.0:9   ~ ;0.0.0.0:9;0.0.0.0:8
             server.2=b:1:2;0.0.0.0:9                       ~ ;0.0.0.0:9   ~ ;0.0.0.0:9
             tickTime=2000                                  ~ ;0.0.0.0:6   ~ ;0.0.0.0:6
             """)
     void itsLineSaysWhereItsClientsConnect(String keys, String plain, String withTls) throws Exception {
-        ClientPorts clients = file(keys.split(",")).clients("server.2=a:1:2:participant;0.0.0.0:6");
-        assertThat(clients.inLine(false)).isEqualTo(plain);
-        assertThat(clients.inLine(true)).isEqualTo(withTls);
+        Peer self =
+                file(keys.split(",")).withClients(peer("server.2=a:1:2"), peer("server.2=a:1:2:participant;0.0.0.0:6"));
+        assertThat(MemberLines.line(MemberLines.published(self, List.of()))).endsWith("participant" + plain);
+        assertThat(MemberLines.line(MemberLines.published(self, List.of(peer("server.1=c:1:2;3;4")))))
+                .endsWith("participant" + withTls);
     }
 
     @Test
     void whatSomebodyHasWrittenStaysAndIsKeptBesides() throws Exception {
         ServerFile file = file("# ours", "maxClientCnxns=9", "secureClientPort=8", "server.1=old:1:2");
         String before = Files.readString(folder.resolve("zoo.cfg"));
-        file.write(2, List.of("server.1=a:1:2:participant"), file.clients(null));
+        file.write(file.withClients(peer("server.2=b:1:2"), null), List.of(), 0, Map.of());
         assertThat(folder.resolve("zoo.cfg.bak")).hasContent(before);
         assertThat(Files.readString(folder.resolve("zoo.cfg")))
                 .contains("# ours\nmaxClientCnxns=9\nsecureClientPort=8\n")
@@ -62,12 +66,11 @@ class ServerFileTest {
         String before = Files.readString(folder.resolve("zoo.cfg"));
         Path data = Files.createDirectories(folder.resolve("data/version-2"));
         Files.writeString(data.resolve("notes"), "");
-        JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
-        rollback.save(file, null);
-        file.write(3, List.of("server.3=a:1:2:observer"), file.clients(null), 0x1ff, Map.of());
+        JoinRollback rollback = new JoinRollback(file);
+        file.write(file.withClients(peer("server.3=b:1:2"), null), List.of(), 0x1ff, Map.of());
         assertThat(folder.resolve("zoo.cfg.dynamic.1ff")).exists();
         Files.writeString(data.resolve("snapshot.5"), "");
-        rollback.restore(file);
+        rollback.restore();
         assertThat(file.configFiles()).containsExactly(folder.resolve("zoo.cfg"), folder.resolve("data/myid"));
         assertThat(folder.resolve("zoo.cfg")).hasContent(before);
         assertThat(file.id()).isEqualTo(2);
@@ -79,10 +82,13 @@ class ServerFileTest {
         ServerFile file = file();
         var mode = PosixFilePermissions.fromString("rw-rw-r--");
         Path config = Files.setPosixFilePermissions(folder.resolve("zoo.cfg"), mode);
-        JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
-        rollback.save(file, null);
-        file.write(2, List.of(), file.clients(null), 1, Map.of(MemberCredentials.SUPER_DIGEST, "super:hash"));
-        rollback.restore(file);
+        JoinRollback rollback = new JoinRollback(file);
+        file.write(
+                file.withClients(peer("server.2=b:1:2"), null),
+                List.of(),
+                1,
+                Map.of(MemberCredentials.SUPER_DIGEST, "super:hash"));
+        rollback.restore();
         assertThat(config).content().doesNotContain("super:hash");
         assertThat(Files.getPosixFilePermissions(config)).isEqualTo(mode);
     }
@@ -92,17 +98,16 @@ class ServerFileTest {
         ServerFile file = file("dataLogDir=" + folder.resolve("logs"));
         Path logs = Files.createDirectories(folder.resolve("logs/version-2"));
         Files.writeString(logs.resolve("log.1"), "");
-        JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
-        rollback.save(file, null);
+        JoinRollback rollback = new JoinRollback(file);
         Files.writeString(logs.resolve("log.9"), "");
-        rollback.restore(file);
+        rollback.restore();
         assertThat(file.dataFiles()).containsExactly(logs.resolve("log.1"), logs.resolve("log.9"));
     }
 
     @Test
     void aPortThatOnlyItsLineHadIsWritten() throws Exception {
         ServerFile file = file("server.2=b:1:2;127.0.0.1:9");
-        file.write(2, List.of("server.2=b:1:2:observer;127.0.0.1:9"), file.clients(null));
+        file.write(file.withClients(peer("server.2=b:1:2"), null), List.of(), 0, Map.of());
         assertThat(Files.readString(folder.resolve("zoo.cfg")))
                 .contains("\nclientPort=9\nclientPortAddress=127.0.0.1\n");
     }
@@ -114,26 +119,32 @@ class ServerFileTest {
             server.2=b:1:2:participant          ~ server.2=b:1:2:observer;9           ~
             """)
     void theEnsembleHearsOfOtherPortsForClients(String known, String wanted, String corrected) {
-        assertThat(new KnownPlace(known).withClientsOf(wanted)).isEqualTo(corrected);
+        assertThat(MemberLines.corrected(peer(known), peer(wanted)))
+                .isEqualTo(corrected == null ? null : peer(corrected));
     }
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1", "[0:0:0:0:0:0:0:1]", "127.0.0.1:1:1|127.0.0.1"})
     void whoIsStillThereIsFound(String host) throws Exception {
         InetAddress local = InetAddress.getByName(host.startsWith("[") ? "::1" : "127.0.0.1");
-        KnownPlace place;
+        Peer place;
         try (ServerSocket socket = new ServerSocket(0, 1, local)) {
-            place = new KnownPlace("server.2=" + host + ":1:" + socket.getLocalPort() + ":participant;9");
-            assertThat(place.isAlive()).isTrue();
+            place = peer("server.2=" + host + ":1:" + socket.getLocalPort() + ":participant;9");
+            assertThat(MemberLines.isAlive(place)).isTrue();
         }
-        assertThat(place.isAlive()).isFalse();
+        assertThat(MemberLines.isAlive(place)).isFalse();
     }
 
     @Test
     void itKnowsAnEnsembleWithAMemberWhereItWas() throws Exception {
         ServerFile file = file("server.1=a:1:2:participant;2181", "server.2=b:1:2");
-        assertThat(file.knows(Map.of(1L, "server.1=a:1:2:observer", 3L, "server.3=c:1:2")))
+        assertThat(file.knows(EnsembleText.read("server.1=a:1:2:observer\nserver.3=c:1:2")))
                 .isTrue();
-        assertThat(file.knows(Map.of(1L, "server.1=other:1:2:participant"))).isFalse();
+        assertThat(file.knows(EnsembleText.read("server.1=other:1:2:participant")))
+                .isFalse();
+    }
+
+    private static Peer peer(String line) {
+        return EnsembleText.read(line).peers().iterator().next();
     }
 }

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.ensemble;
+package io.paddock.server.command.member;
 
 import io.paddock.client.BlockingClient;
 import io.paddock.client.RefusedException;
@@ -30,9 +30,9 @@ final class MemberCredentials {
 
     private final String secret;
 
-    /** @param zooAuth the arguments of {@code addauth}; may be null */
+    /** @param zooAuth the arguments of {@code addauth}; may be empty */
     MemberCredentials(String zooAuth) {
-        String[] parts = zooAuth == null ? new String[] {""} : zooAuth.strip().split("\\s+", 2);
+        String[] parts = zooAuth.strip().split("\\s+", 2);
         this.scheme = parts[0].isEmpty() ? null : parts[0];
         this.secret = parts.length > 1 ? parts[1] : "";
     }
@@ -56,8 +56,8 @@ final class MemberCredentials {
 
     static String permissionDenied() {
         return "permission denied: changing the membership needs a super user or write permission on /zookeeper/config."
-                + " Set ZOO_AUTH to the arguments of addauth, for example ZOO_AUTH='digest super:password', and check that"
-                + " the server's configuration has " + SUPER_DIGEST;
+                + " Set ZOO_AUTH='digest super:password' if the servers have " + SUPER_DIGEST
+                + ". With Kerberos or TLS, use the principal in superUser or the certificate in X509AuthenticationProvider.superUser";
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.ensemble;
+package io.paddock.server.command.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,16 @@
-package io.paddock.client.cli.ensemble;
+package io.paddock.server.command.member;
 
+import io.paddock.client.ConnectString;
 import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.PropertyLines;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.ensemble.Peer.ClientAddress;
+import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -13,40 +21,23 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The configuration of a server that is to become a member: what somebody has written there stays, but for the members. */
-final class ServerFile {
+record ServerFile(Path file, Path defaultData, String text, Properties values) {
 
-    private static final Pattern ENTRY = Pattern.compile("\\s*([\\w.]+)\\s*[=:\\s]\\s*(.*?)\\s*");
-    private static final Pattern REPLACED =
-            Pattern.compile("(server|group|weight)\\..*|dynamicConfigFile|peerType|reconfigEnabled");
-
-    private static final Pattern MEMBER = Pattern.compile("\\s*server\\.(\\d+)\\s*=.*");
-
+    private static final String EVERYWHERE = "0.0.0.0";
+    private static final Set<String> REPLACED = Set.of("dynamicConfigFile", "peerType", "reconfigEnabled");
     private static final Map<String, String> NEEDED = Map.of("tickTime", "2000", "initLimit", "10", "syncLimit", "5");
-
-    private final Path file;
-    private final Path defaultData;
-    private final List<String> lines;
-    /** What they say. */
-    private final Properties values;
-
-    private ServerFile(Path file, Path defaultData, List<String> lines, Properties values) {
-        this.file = file;
-        this.defaultData = defaultData;
-        this.lines = lines;
-        this.values = values;
-    }
 
     /** @param defaultData for a file that does not exist, or does not say it */
     static ServerFile read(Path file, Path defaultData) throws IOException {
@@ -57,7 +48,7 @@ final class ServerFile {
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
-        return new ServerFile(file.toAbsolutePath(), defaultData, text.lines().toList(), values);
+        return new ServerFile(file.toAbsolutePath(), defaultData, text, values);
     }
 
     /** Null if the file does not say it. */
@@ -78,12 +69,8 @@ final class ServerFile {
                 .reduce(null, (earlier, later) -> later);
     }
 
-    /** Whether it names members. */
     boolean isMember() {
-        return value("dynamicConfigFile") != null
-                || lines.stream()
-                        .map(ENTRY::matcher)
-                        .anyMatch(entry -> entry.matches() && entry.group(1).startsWith("server."));
+        return new ConfigQuery(text).isMember();
     }
 
     /** Whether this server shows the others a certificate, or logs in to them. */
@@ -98,54 +85,51 @@ final class ServerFile {
     }
 
     /**
-     * Where clients connect: as the file says it and the line of this server in its own files, or else that line.
+     * Returns the server with its client ports: those of the keys and of its own line, or else those that the ensemble knows.
      *
-     * @param known what the ensemble knows of this server; null if it does not
+     * @param known null if the ensemble does not list this server
      */
-    ClientPorts clients(String known) throws IOException {
-        ClientPorts said = new ClientPorts(address("clientPort"), address("secureClientPort"));
-        String own = members().get(id());
-        if (own != null) {
-            said = said.or(ClientPorts.ofMember(own));
+    Peer withClients(Peer self, Peer known) throws IOException {
+        Peer own = Objects.requireNonNullElse(ownLine(), self);
+        ClientAddress plain = address("clientPort", own.client());
+        ClientAddress secure = address("secureClientPort", own.secureClient());
+        if (plain == null && secure == null && known != null) {
+            plain = known.client();
+            secure = known.secureClient();
         }
-        if (known != null && said.isNowhere()) {
-            said = ClientPorts.ofMember(known);
-        }
-        return said.isNowhere() ? ClientPorts.USUAL : said;
+        plain = plain == null && secure == null ? new ClientAddress(EVERYWHERE, ConnectString.DEFAULT_PORT) : plain;
+        return new Peer(self.sid(), self.addresses(), self.voter(), plain, secure);
     }
 
-    /** Null if there is no such port. */
-    private String address(String portKey) {
-        String port = value(portKey);
-        String host = value(portKey + "Address");
-        if (port == null || host == null) {
-            return port;
+    /** The address in a line counts where the keys have only the port. */
+    private ClientAddress address(String portKey, ClientAddress inLine) throws IOException {
+        if (value(portKey) == null) {
+            return inLine;
         }
-        return (host.indexOf(':') < 0 || host.startsWith("[") ? host : "[" + host + "]") + ":" + port;
+        long port = ServerStatus.number(value(portKey));
+        if (port < 1 || port > 65_535) {
+            throw new IOException(file + " has " + portKey + "=" + value(portKey) + ". Set a port from 1 to 65535");
+        }
+        String otherwise = inLine != null && inLine.port() == port ? inLine.host() : EVERYWHERE;
+        String host = Objects.requireNonNullElse(value(portKey + "Address"), otherwise);
+        return new ClientAddress(host.replaceAll("[\\[\\]]", ""), (int) port);
     }
 
-    /** The lines of the members that this server knows from its files, by their numbers. */
-    private Map<Long, String> members() throws IOException {
-        List<String> all = new ArrayList<>(lines);
-        String dynamic = value("dynamicConfigFile");
-        if (dynamic != null && Files.exists(Path.of(dynamic))) {
-            TextFile.read(Path.of(dynamic), StandardCharsets.ISO_8859_1).lines().forEach(all::add);
-        }
-        Map<Long, String> members = new HashMap<>();
-        for (String line : all) {
-            Matcher member = MEMBER.matcher(line);
-            if (member.matches()) {
-                members.put(Long.valueOf(member.group(1)), line);
-            }
-        }
-        return members;
+    /** Returns null if the files have no line for this server. */
+    Peer ownLine() throws IOException {
+        Ensemble members = members();
+        return members == null || id() == null ? null : members.peer(id());
     }
 
-    /** Whether this server has belonged to the ensemble with these members, or was about to. */
-    boolean knows(Map<Long, String> ensemble) throws IOException {
-        return members().entrySet().stream()
-                .anyMatch(own -> ensemble.containsKey(own.getKey())
-                        && !new KnownPlace(own.getValue()).isAnother(ensemble.get(own.getKey())));
+    private Ensemble members() {
+        return ServerStatus.membership(new ConfigQuery(text).memberLines().replaceAll("[ \t]", ""));
+    }
+
+    /** Whether this server has belonged to that ensemble, or was about to. */
+    boolean knows(Ensemble ensemble) {
+        Ensemble own = members();
+        return own != null
+                && own.peers().stream().anyMatch(peer -> MemberLines.isSamePlace(ensemble.peer(peer.sid()), peer));
     }
 
     /** The number of the server; null if it has none. */
@@ -154,11 +138,11 @@ final class ServerFile {
         if (!Files.exists(file)) {
             return null;
         }
-        String text = TextFile.read(file, StandardCharsets.ISO_8859_1).strip();
+        String myid = TextFile.read(file, StandardCharsets.ISO_8859_1).strip();
         try {
-            return Long.valueOf(text);
+            return Long.valueOf(myid);
         } catch (NumberFormatException e) {
-            throw new IOException(file + " does not contain a server ID: " + text, e);
+            throw new IOException(file + " does not contain a server ID: " + myid, e);
         }
     }
 
@@ -199,37 +183,28 @@ final class ServerFile {
         }
     }
 
-    /** Writes the files of the first member of an ensemble. */
-    void write(long id, Collection<String> members, ClientPorts clients) throws IOException {
-        write(id, members, clients, 0, Map.of());
-    }
-
     /**
      * Writes the members, the number of this server, and what a member needs besides.
      *
      * @param version of this configuration; the server adopts any configuration with a higher version that it receives
      * @param superUser settings that other users of this machine must not read
      */
-    void write(long id, Collection<String> members, ClientPorts clients, long version, Map<String, String> superUser)
-            throws IOException {
+    void write(Peer self, Collection<Peer> others, long version, Map<String, String> superUser) throws IOException {
+        List<Peer> members = new ArrayList<>(others);
+        members.add(MemberLines.published(self, others));
+        members.sort(Comparator.comparingLong(Peer::sid));
         // With one voter a server thinks that it is alone, unless it is told.
-        boolean one = members.stream()
-                        .filter(member -> member.contains(":participant"))
-                        .count()
-                == 1;
-        List<String> all = new ArrayList<>();
-        for (String line : lines) {
-            Matcher entry = ENTRY.matcher(line);
-            String key = entry.matches() ? entry.group(1) : "";
-            if (!REPLACED.matcher(key).matches() && !(one && key.equals("standaloneEnabled"))) {
-                all.add(line);
-            }
-        }
+        boolean one = members.stream().filter(Peer::voter).count() == 1;
+        String kept = PropertyLines.without(
+                text,
+                key -> Keys.isMemberKey(key) || REPLACED.contains(key) || (one && key.equals("standaloneEnabled")));
+        List<String> all = new ArrayList<>(kept.lines().toList());
         if (value("dataDir") == null) {
             all.add("dataDir=" + TextFile.propertyValue(defaultData.toString()));
         }
         Map<String, String> needed = new TreeMap<>(NEEDED);
-        needed.putAll(clients.keys());
+        addKeys(needed, "clientPort", self.client());
+        addKeys(needed, "secureClientPort", self.secureClient());
         needed.forEach((key, value) -> {
             if (value(key) == null) {
                 all.add(key + "=" + value);
@@ -251,10 +226,23 @@ final class ServerFile {
             makePrivate();
         }
         PrivateFiles.createDirectories(data());
-        DurableFiles.replace(data().resolve("myid"), (id + "\n").getBytes(StandardCharsets.UTF_8));
-        DurableFiles.replace(dynamic, (String.join("\n", members) + "\n").getBytes(StandardCharsets.UTF_8));
-        String text = TextFile.forProperties(String.join("\n", all) + "\n");
-        DurableFiles.replace(file, text.getBytes(StandardCharsets.ISO_8859_1));
+        replace(data().resolve("myid"), List.of(Long.toString(self.sid())));
+        replace(dynamic, members.stream().map(MemberLines::line).toList());
+        replace(file, all); // Last, because it puts the others into effect.
+    }
+
+    private static void replace(Path target, List<String> lines) throws IOException {
+        String content = TextFile.forProperties(String.join("\n", lines) + "\n");
+        DurableFiles.replace(target, content.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static void addKeys(Map<String, String> keys, String portKey, ClientAddress address) {
+        if (address != null) {
+            keys.put(portKey, Integer.toString(address.port()));
+            if (!address.host().equals(EVERYWHERE)) {
+                keys.put(portKey + "Address", address.host());
+            }
+        }
     }
 
     /** A file that is already hidden from other users keeps its mode: its group may be the server's. */

@@ -1,0 +1,61 @@
+package io.paddock.server.command.member;
+
+import io.paddock.common.DurableFiles;
+import io.paddock.common.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The files of a server before a join. Immutable. */
+final class JoinRollback {
+
+    private final ServerFile server;
+    private final Map<Path, byte[]> contents = new HashMap<>();
+    private final Map<Path, Set<PosixFilePermission>> modes = new HashMap<>();
+    private final List<Path> dataFiles;
+    private final boolean hadData;
+
+    JoinRollback(ServerFile server) throws IOException {
+        this.server = server;
+        this.dataFiles = server.dataFiles();
+        this.hadData = server.dataOfAnother() != null;
+        for (Path file : server.configFiles()) {
+            contents.put(file, Files.readAllBytes(file));
+            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                modes.put(file, Files.getPosixFilePermissions(file));
+            }
+        }
+    }
+
+    /** Restores the configuration files. If the server had no data before, deletes the data that it has received. */
+    void restore() throws IOException {
+        for (Path file : server.dataFiles()) {
+            if (!hadData && !dataFiles.contains(file)) {
+                Files.delete(file);
+            }
+        }
+        for (Path file : contents.keySet()) {
+            if (!Files.exists(file)) {
+                PrivateFiles.createFile(file);
+            }
+            if (!Arrays.equals(Files.readAllBytes(file), contents.get(file))) {
+                DurableFiles.replace(file, contents.get(file));
+            }
+            // Only now: until its text is restored, the file may hold the super user's password hash.
+            if (modes.containsKey(file) && !modes.get(file).equals(Files.getPosixFilePermissions(file))) {
+                Files.setPosixFilePermissions(file, modes.get(file));
+            }
+        }
+        for (Path file : server.configFiles()) {
+            if (!contents.containsKey(file)) {
+                Files.delete(file);
+            }
+        }
+    }
+}

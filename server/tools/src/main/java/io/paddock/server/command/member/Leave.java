@@ -1,0 +1,86 @@
+package io.paddock.server.command.member;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.server.command.servers.ClientSettings;
+import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.servers.MemberSearch;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.ensemble.Peer.ClientAddress;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+
+/** Removes the local server through its own client port. */
+@Command(name = "leave", header = "Remove this server from its ensemble, and stop it")
+final class Leave extends MemberStep {
+
+    @Override
+    Exit run(LocalServer server) throws IOException, InterruptedException {
+        ServerFile file = server.file();
+        if (!LocalConfig.read(server.config).values().isMember() || file.id() == null) {
+            throw new IOException(
+                    server.config
+                            + " lists no members, or myid is missing or unreadable. Check --config, and run the command as the server's user");
+        }
+        long id = file.id();
+        Peer self = file.withClients(
+                Objects.requireNonNullElse(file.ownLine(), new Peer(id, List.of(), false, null)), null);
+        boolean isUnified =
+                Boolean.parseBoolean(file.setting("client.portUnification", server.variable("PADDOCK_SERVER_FLAGS")));
+        boolean tls =
+                self.client() == null || (server.settings.wantsTls() && (self.secureClient() != null || isUnified));
+        // The server's certificate need not name localhost.
+        ClientSettings settings = server.settings.forPort(tls).with("zookeeper.ssl.hostnameVerification", false);
+        if (settings.withholdsPassword()) {
+            throw new IOException(
+                    "the client settings say TLS, but this server has no TLS port. To send the password in plaintext, set zookeeper.client.secure=false");
+        }
+        Server address = address(self, tls, settings.usesSasl());
+        try (MemberSession session = MemberSession.open(address.toString(), settings, server.terminal)) {
+            String why = session.whyNotServed();
+            if (why != null) {
+                Status status = settings.probe().statusOf(address);
+                boolean isRejected = session.client().isEnded()
+                        || (tls && status.response().isEmpty() && !status.failedWith(ConnectException.class));
+                throw new IOException(
+                        isRejected
+                                ? "cannot connect to " + address + ": " + why + ". Set the "
+                                        + (session.client().isEnded()
+                                                ? "super user's JAAS file"
+                                                : "zookeeper.ssl.* properties")
+                                        + " in CLIENT_JVMFLAGS"
+                                : "the server at " + address
+                                        + " is not serving requests. Remove it through another server, in zkCli.sh"
+                                        + " with reconfig -remove " + id + " (" + why + ")"
+                                        + (status.isServing()
+                                                ? ". If it is drained, you can run undrain first instead"
+                                                : ""));
+            }
+            new MemberCredentials(settings.auth()).authenticate(session.client().blocking());
+            session.change(List.of(), List.of(id));
+        }
+        server.print("Server " + id + " is no member any more");
+        if (server.process().isPresent() || !server.responds()) {
+            return server.run("stop");
+        }
+        server.print("The server is still running, and zkServer.sh did not start it: stop it as it was started");
+        return Exit.OK;
+    }
+
+    /** Kerberos knows the server by the host in its line, and not as localhost. */
+    private static Server address(Peer self, boolean tls, boolean sasl) {
+        ClientAddress port = tls && self.secureClient() != null ? self.secureClient() : self.client();
+        String host = self.addresses().stream()
+                .filter(at -> sasl && !at.isWildcard())
+                .map(Peer.Address::host)
+                .filter(name -> MemberSearch.isThisMachine(new InetSocketAddress(name, 0).getAddress()))
+                .findFirst()
+                .orElse("localhost");
+        return new Server(new Peer.Address(port.host(), 0, 0).isWildcard() ? host : port.host(), port.port());
+    }
+}
