@@ -62,7 +62,6 @@ class LocalServer {
         return ServerProcess.of(LocalConfig.read(name), terminal.environment());
     }
     /** Also finds a server without a PID file, as a service manager or {@code start-foreground} runs it. */
-
     boolean responds() throws IOException {
         LocalConfig local = LocalConfig.read(config);
         Status status = settings.forPort(local.values().isSecure()).probe().statusOf(local.clientAddress());
