@@ -211,6 +211,15 @@ groups:
           summary: Authentication or TLS handshakes fail {{ $value | printf "%.1f" }} times per second on {{ $labels.instance }}.
           runbook: docs/runbooks/client-problems.md#authentication-fails
 
+      - alert: PaddockAccessPolicyReloadFailed
+        expr: access_policy_reload_failed == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The access policy file of {{ $labels.instance }} cannot be loaded. The server keeps the previous policy, and would not restart.
+          runbook: docs/runbooks/client-problems.md#the-access-policy-cannot-be-loaded
+
       - alert: PaddockCertificateExpiresSoon
         expr: tls_certificate_days < 30 and tls_certificate_days >= 7
         for: 5m

@@ -73,6 +73,8 @@ tests:
       - {series: 'auth_failed_count{job="p", instance="ok"}', values: 0+29x70}
       - {series: 'unsuccessful_handshake{job="p", instance="bad"}', values: 0+31x70}
       - {series: 'unsuccessful_handshake{job="p", instance="ok"}', values: 0+29x70}
+      - {series: 'access_policy_reload_failed{job="p", instance="bad"}', values: 1+0x70}
+      - {series: 'access_policy_reload_failed{job="p", instance="ok"}', values: 1+0x5 0+0x64}
       - {series: 'tls_certificate_days{job="p", instance="bad"}', values: 29+0x70}
       - {series: 'tls_certificate_days{job="p", instance="ok"}', values: 30+0x70}
       - {series: 'tls_certificate_days{job="p", instance="bad2"}', values: 6+0x70}
@@ -147,6 +149,7 @@ tests:
           - {labels: '{alertname="PaddockFileDescriptorsNearLimit", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockWatchesRefused", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockAuthenticationFailures", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockAccessPolicyReloadFailed", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockCertificateExpiresSoon", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockTreeNearLimit", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockTreeFull", instance="bad"}', value: 1}

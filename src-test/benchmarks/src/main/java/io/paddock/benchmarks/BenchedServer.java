@@ -83,6 +83,22 @@ public final class BenchedServer implements AutoCloseable {
         config.put("clientPortAddress", "127.0.0.1");
         config.put("admin.enableServer", "false");
         Files.createDirectories(dataDirectory());
+        if (contender == Contender.POLICY) {
+            config.put(
+                    "accessPolicyFile",
+                    Files.writeString(directory.resolve("access.policy"), policy())
+                            .toString());
+        }
+    }
+
+    /** The load matches half of the grants, under two identities. The grant on the root lets every workload run, and shortens no lookup. */
+    private static String policy() {
+        StringBuilder text = new StringBuilder("mode enforce\nnetwork 127.0.0.0/8\ngrant / ip:127.0.0.0/8 cdrwa\n");
+        for (int i = 0; i < 999; i++) {
+            String address = i < 500 ? "127.0.0.1" : "10.0." + i / 256 + "." + i % 256;
+            text.append("grant " + new Paths(1, 1).folder(i) + " ip:" + address + " cdrwa\n");
+        }
+        return text + "end\n";
     }
 
     void becomeMember(int number) throws IOException {
@@ -147,7 +163,7 @@ public final class BenchedServer implements AutoCloseable {
         }
         ProcessBuilder builder = switch (contender) {
             case APACHE -> apache(jvm, file);
-            case PADDOCK, OTHER -> paddock(jvm, file);
+            case PADDOCK, OTHER, POLICY -> paddock(jvm, file);
             case ECHO, FORCING, LOGGING, STORING, APPLYING -> echo(jvm);
         };
         SlowDisk.give(builder, options);

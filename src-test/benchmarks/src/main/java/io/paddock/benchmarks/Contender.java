@@ -9,6 +9,8 @@ public enum Contender {
     PADDOCK,
     /** Another build of Paddock: the unpacked archive that {@code -Dpaddock.other} names. */
     OTHER,
+    /** This build, with an enforced access policy of 1,000 grants. */
+    POLICY,
     /** A floor: an {@link EchoServer} that only answers. */
     ECHO,
     /** A floor: an {@link EchoServer} that has writes on disk before it answers. */

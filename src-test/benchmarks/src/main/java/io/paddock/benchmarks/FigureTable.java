@@ -21,7 +21,7 @@ final class FigureTable {
 
     /** With a column for each of them. */
     FigureTable(List<Contender> servers) {
-        Stream.of(Contender.LOGGING, Contender.STORING, Contender.APPLYING, Contender.OTHER)
+        Stream.of(Contender.LOGGING, Contender.STORING, Contender.APPLYING, Contender.OTHER, Contender.POLICY)
                 .filter(servers::contains)
                 .forEach(others::add);
         others.forEach(other -> head.add(other.name().toLowerCase(Locale.ROOT)));

@@ -41,8 +41,8 @@ public record Options(
     static final String USAGE = """
             Usage: ServerBenchmark [options] [workload ...]
 
-              --servers LIST   of apache, paddock, other (the build in -Dpaddock.other) and the floors echo, forcing, logging,
-                               storing and applying, with commas (apache,paddock)
+              --servers LIST   of apache, paddock, other (the build in -Dpaddock.other), policy (Paddock with 1,000 grants)
+                               and the floors echo, forcing, logging, storing and applying, with commas (apache,paddock)
               --seconds N      length of a round of load (2)
               --rounds N       rounds of each server, alternating; figures are medians (3)
               --warm N         seconds at most that a load is repeated uncounted, until Java's compilers are quiet (30)

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * The client side of one session. Speaks the client protocol over one {@link SimSocket} at a time, and checks every frame that
  * it receives against the committed history.
  */
-final class ClientSession {
+final class ClientSession implements SimSocket.Client {
 
     static final List<AuthId> ANYBODY = List.of(new AuthId("ip", "127.0.0.1"));
     static final List<AuthId> SUPER = List.of(new AuthId("super", ""));
@@ -275,7 +275,8 @@ final class ClientSession {
         return twin;
     }
 
-    void onDisconnected() {
+    @Override
+    public void onDisconnected() {
         world.trace().line(socket.peer().sid(), () -> this + " is disconnected, without responses to " + unanswered);
         if (!established) {
             unanswered.forEach(request -> world.witness().abandonedBeforeHandshake(id, request.xid));
@@ -336,7 +337,20 @@ final class ClientSession {
         return write;
     }
 
-    void onFrame(byte[] frame) {
+    @Override
+    public void onTaken(SimSocket from) {
+        trust.onRequest(from);
+    }
+
+    @Override
+    public void onSending(SimPeer peer) {
+        if (established) {
+            trust.onFrame(peer);
+        }
+    }
+
+    @Override
+    public void onFrame(byte[] frame) {
         WireInput in = new WireInput(frame);
         if (!established) {
             onConnectResponse(ConnectResponse.read(in));

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -160,6 +161,7 @@ final class CommittedHistory {
 
     private final TreeMap<Long, List<Change>> changes = new TreeMap<>();
     private GhostNode applied;
+    private BiConsumer<Long, Txn> observer = (sessionId, txn) -> {};
     /** As in ZooKeeper, a leader with local sessions takes a late write of an ended session for that of a local session. */
     private boolean acceptsEndedSessions;
 
@@ -173,6 +175,11 @@ final class CommittedHistory {
 
     SpaceChecker space() {
         return space;
+    }
+
+    /** The observer gets the session and each successful transaction, and also each part of a multi. */
+    void observe(BiConsumer<Long, Txn> newObserver) {
+        observer = newObserver;
     }
 
     void acceptEndedSessions(boolean whether) {
@@ -319,6 +326,7 @@ final class CommittedHistory {
     }
 
     private void apply(TxnHeader header, Txn txn) {
+        observer.accept(header.sessionId(), txn);
         long zxid = header.zxid();
         if (txn instanceof Txn.Multi multi) {
             multi.parts().forEach(part -> apply(header, part));

@@ -39,6 +39,7 @@ final class Scenarios {
             MaintenanceScenarioTest.class,
             TrackedWriteScenarioTest.class,
             AclScenarioTest.class,
+            PolicyScenarioTest.class,
             LocalSessionScenarioTest.class,
             ReadOnlyScenarioTest.class,
             SpaceScenarioTest.class,

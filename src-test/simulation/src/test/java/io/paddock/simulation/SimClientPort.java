@@ -29,6 +29,7 @@ import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.ShardOptions;
 import io.paddock.server.session.Term;
 import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.notify.ClientStateOptions;
@@ -113,6 +114,8 @@ final class SimClientPort implements ServingPeriods.Host {
                     new Clock(),
                     new Meter(),
                     new Limits(loop),
+                    SessionListener.NONE,
+                    world.workload().newPolicyGuard(peer.sid()),
                     luck.next());
             ShardOptions options = options(period);
             loop.serve(checker, () -> new SessionShard(access, services, options));

@@ -16,10 +16,23 @@ final class SimSocket {
         void onOutputRead();
     }
 
+    /** What the socket tells the client. */
+    interface Client {
+        void onFrame(byte[] frame);
+
+        void onDisconnected();
+
+        /** The session layer has taken a frame. */
+        default void onTaken(SimSocket socket) {}
+
+        /** The server sends a frame, which arrives later. */
+        default void onSending(SimPeer peer) {}
+    }
+
     private final Agenda agenda;
     private final Luck luck;
     private final SimPeer peer;
-    private final ClientSession client;
+    private final Client client;
     private final Workload workload;
     private Listener server;
 
@@ -39,7 +52,7 @@ final class SimSocket {
     private boolean slow;
     private boolean operatorCloses;
 
-    SimSocket(SimWorld world, Luck luck, SimPeer peer, ClientSession client) {
+    SimSocket(SimWorld world, Luck luck, SimPeer peer, Client client) {
         this.agenda = world.agenda();
         this.workload = world.workload();
         this.luck = luck;
@@ -162,14 +175,14 @@ final class SimSocket {
     /** The session layer has taken a frame. */
     void onTaken() {
         if (!clientClosed) {
-            client.trust().onRequest(this);
+            client.onTaken(this);
         }
     }
 
     void send(byte[] frame) {
         if (!serverClosed) {
-            if (!clientClosed && client.isEstablished()) {
-                client.trust().onFrame(peer);
+            if (!clientClosed) {
+                client.onSending(peer);
             }
             output.add(frame);
             outputBytes += frame.length;

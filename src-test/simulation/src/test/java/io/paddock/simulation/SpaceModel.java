@@ -96,7 +96,8 @@ final class SpaceModel {
         if (txn instanceof Txn.Create create) {
             long owner = create.ephemeral() ? sessionId : 0;
             addChildren(create.path().parent(), 1);
-            put(create.path(), new Znode(create.data().length, create.acl(), owner, create.type(), 0, false));
+            int length = create.data() == null ? 0 : create.data().length;
+            put(create.path(), new Znode(length, create.acl(), owner, create.type(), 0, false));
             turnoverBytes += Footprint.ofAcl(create.acl());
         } else if (txn instanceof Txn.SetData set) {
             Znode old = znodes.get(set.path());

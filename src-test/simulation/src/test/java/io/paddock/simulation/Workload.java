@@ -1,6 +1,10 @@
 package io.paddock.simulation;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.policy.Policy;
+import io.paddock.server.policy.PolicyGuard;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.testsupport.history.History;
 import io.paddock.testsupport.history.Operation;
@@ -37,6 +41,7 @@ final class Workload {
 
     private SessionScope sessionScope = SessionScope.GLOBAL;
     private boolean disturbed;
+    private final Map<Long, Policy> policies = new TreeMap<>();
 
     /**
      * The end of a session that nobody asked for.
@@ -64,6 +69,22 @@ final class Workload {
     void useSessionScope(SessionScope scope) {
         sessionScope = scope;
         committed.acceptEndedSessions(scope != SessionScope.GLOBAL);
+    }
+
+    /** The server must have had a policy when it started. */
+    void usePolicy(long sid, Policy policy) {
+        policies.put(sid, policy);
+    }
+
+    /** Returns null for a server without an access policy. */
+    PolicyGuard newPolicyGuard(long sid) {
+        return policies.containsKey(sid)
+                ? new PolicyGuard(
+                        () -> policies.get(sid),
+                        new AuthPackets(AuthOptions.DEFAULT),
+                        16 << 10,
+                        (who, action, path, first) -> {})
+                : null;
     }
 
     SessionScope sessionScope() {

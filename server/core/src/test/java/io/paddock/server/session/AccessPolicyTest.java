@@ -18,6 +18,8 @@ import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RaiseVersions;
+import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.Sync;
@@ -108,6 +110,14 @@ class AccessPolicyTest {
             policy = parse("enforce", "grant /other world:anyone " + letter);
             assertThat(client.error(request)).as(letter).isNotEqualTo(ErrorCode.NO_AUTH);
         });
+    }
+
+    @Test
+    void reconfigAndRaiseVersionsNeedAllThatTheyChange() {
+        policy = parse("enforce", "grant /other world:anyone drwa");
+
+        assertThat(client.error(new Reconfig(null, "1", null, -1))).isEqualTo(ErrorCode.NO_AUTH);
+        assertThat(client.error(new RaiseVersions(Path.of("/other"), 5, 0))).isEqualTo(ErrorCode.NO_AUTH);
     }
 
     @Test

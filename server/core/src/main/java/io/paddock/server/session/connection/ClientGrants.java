@@ -27,7 +27,8 @@ public record ClientGrants(PolicyGuard guard) {
 
     /** Requires a policy. */
     public Subject subject(Connection connection, List<AuthId> identities) {
-        connection.subject = guard.subject(connection.subject, identities);
-        return connection.subject;
+        RequestQueue queue = connection.requests();
+        queue.subject = guard.subject(queue.subject, identities);
+        return queue.subject;
     }
 }

@@ -4,7 +4,6 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.flow.WriteBatcher;
-import io.paddock.server.policy.Subject;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.ResponseLease;
 import java.util.List;
@@ -51,9 +50,6 @@ public final class Connection {
 
     /** The connection is in its shard's ready queue. */
     private boolean ready;
-
-    /** The cache of {@link ClientGrants}; null without an access policy. */
-    Subject subject;
 
     public Connection(ClientLink link, Credit credit, List<AuthId> identities) {
         this.link = link;

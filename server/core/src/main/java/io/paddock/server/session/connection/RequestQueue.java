@@ -4,6 +4,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.flow.Credit;
+import io.paddock.server.policy.Subject;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.txn.Outcome;
@@ -57,6 +58,9 @@ public final class RequestQueue {
 
     /** The writes that deleted nothing while the disks allowed only deletes, less those that did. */
     private int futileWrites;
+
+    /** The cache of {@link ClientGrants}; null without an access policy. */
+    Subject subject;
 
     RequestQueue(Credit credit) {
         this.credit = credit;
