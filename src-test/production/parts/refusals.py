@@ -11,7 +11,7 @@ def only_the_super_user_is_admitted(ensemble: Ensemble) -> None:
     # The ordinary client has all permissions on /app.
     commands = ["sessions", "sessions --paths", f"session {session}", "history /app", f"restore-subtree /app/values --before {zxid} --to /app/copy --apply"]
     commands += ["undrain", "drain", "transfer", "shed 100"]
-    reasons = {"batch": "super user", "anonymous": "certificate" if ensemble.layout.mode == "tls" else "super user|SASL"}
+    reasons = {"batch": "super user", "anonymous": "certificate" if ensemble.layout.mode == "tls" else "super user"}
     for host, reason in reasons.items():
         for command in commands:
             ensemble.paddock(command, via=leader.name, on=host, codes=(1,)).has(reason).lacks(ensemble["app"].address, "/app/locks")

@@ -57,7 +57,8 @@ public final class FourLetterWord {
         String name = withoutBrackets(host);
         String place = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
         long end = System.nanoTime() + limit.toNanos();
-        try (Socket socket = new Socket()) {
+        Socket socket = new Socket();
+        try (socket) {
             InetSocketAddress address = new InetSocketAddress(name, port);
             if (address.isUnresolved()) {
                 throw new UnknownHostException("DNS lookup of " + name + " failed.");
@@ -76,7 +77,11 @@ public final class FourLetterWord {
         } catch (SSLException e) {
             throw new IOException("TLS connection to " + place + " failed: " + TlsFailure.explanation(e, "server"), e);
         } catch (IOException e) {
-            throw new IOException("The connection to " + place + " broke: " + e.getMessage(), e);
+            // A server that rejects the certificate closes at once. The next write then fails before its alert is read.
+            String hint = tls != null && socket.isConnected()
+                    ? ". The server may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
+                    : "";
+            throw new IOException("The connection to " + place + " broke: " + e.getMessage() + hint, e);
         }
     }
 

@@ -7,6 +7,7 @@ import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Sink;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.subtree.SubtreeImport;
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.history.HistoryParameters;
@@ -83,7 +84,13 @@ public final class RestoreSubtreeCommand implements Subcommand {
             counts = new SubtreeImport(client, refusals, target.toString(), overwrite, !apply)
                     .run(out -> source.export(root, zxid, out), (znode, replaces) -> list(terminal, znode, replaces));
         } catch (ClientException e) {
-            throw new IOException(e.getMessage() + ". Run the command again; it skips what is already restored.", e);
+            boolean refused = e.is(ErrorCode.NO_AUTH)
+                    || e.is(ErrorCode.AUTH_FAILED)
+                    || e.is(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+            String advice = refused
+                    ? "Authenticate as a super user. For SASL, name the JAAS file in CLIENT_JVMFLAGS."
+                    : "Run the command again; it skips what is already restored.";
+            throw new IOException(e.getMessage() + ". " + advice, e);
         }
         if (json) {
             terminal.json(Map.of("summary", fields(counts, zxid)));
