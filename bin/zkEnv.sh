@@ -236,7 +236,7 @@ use_jars() {
     exit 1
   fi
   # shellcheck source=.mvn/first-build.sh
-  . "$ZOOKEEPER_PREFIX/.mvn/first-build.sh" && build_clone || exit 1
+  . "$ZOOKEEPER_PREFIX/.mvn/first-build.sh" && build_clone </dev/null || exit 1
   find_class_path
 }
 
@@ -272,7 +272,7 @@ use_utf_8() {
 # run_helper CLASS ARGUMENT...: becomes a small JVM. The server's options, such as an agent with a port, could keep it from starting.
 run_helper() {
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-  exec "$JAVA" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" "$@"
+  exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" "$@"
 }
 
 # ask_java PREFIX COMMAND...: runs a Java program, and takes the values that it prints. Fails if Java cannot run.

@@ -35,7 +35,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
 
     /** Prepares the environment of a new server: undoes what {@code bin/paddock} has changed for its own JVM, and removes passwords. */
     public static void restoreEnvironment(Map<String, String> environment) {
-        for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "LC_ALL")) {
+        for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
             String saved = environment.remove("SERVER_" + name);
             environment.compute(name, (key, now) -> saved == null ? now : saved.isEmpty() ? null : saved);
         }
@@ -65,7 +65,8 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
     public Path pidFile() {
         String directory =
                 config.file() == null ? defaultData.toString() : config.values().pidDirectory();
-        return chosenPidFile.isEmpty() ? Path.of(directory, "zookeeper_server.pid") : Path.of(chosenPidFile);
+        Path parent = Path.of(directory.isEmpty() ? System.getProperty("zookeeper.log.dir", "logs") : directory);
+        return chosenPidFile.isEmpty() ? parent.resolve("zookeeper_server.pid") : Path.of(chosenPidFile);
     }
 
     /** Returns the process of the PID file, if that is this server. */
@@ -82,9 +83,12 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
     public String stop(Duration limit, Consumer<String> notes) throws IOException, InterruptedException {
         Path file = pidFile();
         Optional<ProcessHandle> process = find();
+        // Another user's process may be invisible, so only the server's user can tell that the file is stale.
+        boolean isOurs =
+                Files.isReadable(file) && (Files.isWritable(file) || Files.isWritable(file.resolveSibling(".")));
         if (process.isPresent()) {
             terminate(process.get(), limit);
-        } else if (!Files.notExists(file) && !(Files.isReadable(file) && Files.isWritable(file))) {
+        } else if (!Files.notExists(file) && !isOurs) {
             throw new IOException("Permission denied: " + file
                     + ". The server may be running. Run the command as the server's user.");
         } else {
