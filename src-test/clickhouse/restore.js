@@ -17,6 +17,7 @@ async function startClickHouse(paddockPort) {
   <logger><level>warning</level><log>${directory}/clickhouse.log</log></logger>
   <listen_host>127.0.0.1</listen_host><http_port>${port}</http_port><tcp_port>${await freePort()}</tcp_port>
   <interserver_http_host>127.0.0.1</interserver_http_host><interserver_http_port>${await freePort()}</interserver_http_port>
+  <keep_alive_timeout>600</keep_alive_timeout>
   <path>${directory}/clickhouse/</path><mark_cache_size>1000000</mark_cache_size><timezone>UTC</timezone>
   <zookeeper><node><host>127.0.0.1</host><port>${paddockPort}</port></node></zookeeper>
   <profiles><default/></profiles><quotas><default/></quotas>
@@ -45,6 +46,7 @@ async function main() {
     await eventually('the table', async () => await query('SELECT is_leader AND NOT is_readonly FROM system.replicas') === '1');
     for (let n = from; n < to; n++) await query(`INSERT INTO t VALUES (${n})`);
     assert.equal(await query('SELECT count() FROM t'), `${to}`);
+    console.log(`The table has ${to} rows.`);
     await eventually('the merge', async () => {
       await query('OPTIMIZE TABLE t');
       return await query("SELECT count() FROM system.parts WHERE table = 't' AND active") === '1';

@@ -27,7 +27,7 @@ class RaiseVersionsEnsembleTest {
 
     static List<Installation> olderServers() {
         return System.getProperty("paddock.release") == null
-                ? List.of(Installation.apache(), Installation.oldApache())
+                ? List.of(Installation.apache(), Installation.apache("3.5.10"))
                 : List.of(Installation.release());
     }
 

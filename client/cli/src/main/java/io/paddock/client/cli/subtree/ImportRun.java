@@ -143,7 +143,11 @@ final class ImportRun {
             writes.add(new Write(
                     advance.result(),
                     0,
-                    () -> advance.result().join().ifPresent(this::warn),
+                    // A name far above the file's own counter is no sequence number. It may be a hash.
+                    () -> advance.result()
+                            .join()
+                            .filter(far -> counts.lacksNumbers)
+                            .ifPresent(this::warn),
                     refusal -> warn("create -s below " + advance.parent()
                             + " may fail, because its sequence counter cannot be advanced: "
                             + ErrorTexts.text(refusal))));

@@ -92,6 +92,7 @@ class ImportTest {
                     server,
                     HEADER
                             + line("/few", "null,\"nextSequence\":30,\"ttlMs\":5", 31)
+                            + line("/few/hash0348010211", "null,\"nextSequence\":0", 31)
                             + line("/few/many", "null,\"nextSequence\":7000000,\"dataVersion\":9", 31));
             assertThat(next(client, "/app/few")).isEqualTo("n-0000000030");
             assertThat(next(client, "/app/few/many")).isEqualTo(apache ? "n-0000000000" : "n-0007000000");

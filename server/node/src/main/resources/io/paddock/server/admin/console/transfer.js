@@ -225,11 +225,13 @@ async function raiseNumbers(numbers, bytesMax, signal) {
 
 /** Returns the parents whose counter stays too low, each with the reason. */
 async function advanceCounters(imported, root, progress, signal) {
+  // A name far above the file's own counter is no sequence number. It may be a hash.
+  const hasCounters = imported.some(({ nextSequence }) => nextSequence !== 0);
   const problems = [];
   for (const [parent, numbers] of numbersByParent(imported.filter(({ path }) => path !== '/').map(({ path }) => join(root, path)))) {
     signal.throwIfAborted();
     progress(`Advancing the sequence counter of ${parent}`);
-    const problem = await advanceCounter(parent, numbers, signal).catch(refusal => {
+    const problem = await advanceCounter(parent, numbers, signal).then(far => !hasCounters && far).catch(refusal => {
       signal.throwIfAborted();
       return `A sequential create may fail, because the sequence counter cannot be advanced: ${refusal.message}`;
     });
