@@ -207,6 +207,20 @@ public record ServerStatus(String srvr, String peer) {
         return response.contains("not in the whitelist");
     }
 
+    /** Whether this error of an AdminServer says that its release lacks the command. */
+    public static boolean lacksCommand(String error) {
+        return String.valueOf(error).startsWith("Unknown command");
+    }
+
+    public static boolean lacksParameter(String error, String name) {
+        return String.valueOf(error).contains("Unknown parameter '" + name + "'");
+    }
+
+    /** Returns the AdminServer's {@code admin.commandURL}, or null for the default. */
+    public String commandPath() {
+        return find("Command path: ((?:/[\\w./~-]*+)?)", peer);
+    }
+
     /** Reads a whole number in the response to {@code mntr}. */
     public static long metric(String name, String mntr) {
         return number("zk_" + name + "\t", mntr);

@@ -3,14 +3,12 @@ package io.paddock.server.command.member;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.LocalConfig;
-import io.paddock.server.command.servers.MemberSearch;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Peer.ClientAddress;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -40,7 +38,9 @@ final class Leave extends MemberStep {
             throw new IOException(
                     "the client settings say TLS, but this server has no TLS port. To send the password in plaintext, set zookeeper.client.secure=false");
         }
-        Server address = address(self, tls, settings.usesSasl());
+        ClientAddress port = tls && self.secureClient() != null ? self.secureClient() : self.client();
+        Server address =
+                new Server(new Peer.Address(port.host(), 0, 0).isWildcard() ? "localhost" : port.host(), port.port());
         try (MemberSession session = MemberSession.open(address.toString(), settings, server.terminal)) {
             String why = session.whyNotServed();
             if (why != null) {
@@ -70,17 +70,5 @@ final class Leave extends MemberStep {
         }
         server.print("The server is still running, and zkServer.sh did not start it: stop it as it was started");
         return Exit.OK;
-    }
-
-    /** Kerberos knows the server by the host in its line, and not as localhost. */
-    private static Server address(Peer self, boolean tls, boolean sasl) {
-        ClientAddress port = tls && self.secureClient() != null ? self.secureClient() : self.client();
-        String host = self.addresses().stream()
-                .filter(at -> sasl && !at.isWildcard())
-                .map(Peer.Address::host)
-                .filter(name -> MemberSearch.isThisMachine(new InetSocketAddress(name, 0).getAddress()))
-                .findFirst()
-                .orElse("localhost");
-        return new Server(new Peer.Address(port.host(), 0, 0).isWildcard() ? host : port.host(), port.port());
     }
 }

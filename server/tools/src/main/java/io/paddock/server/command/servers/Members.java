@@ -9,8 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
 
 /**
  * The servers of an ensemble at one moment. Immutable.
@@ -19,8 +18,6 @@ import java.util.regex.Pattern;
  * @param ensemble null for a standalone server, or if no server has revealed the membership
  */
 public record Members(List<Member> list, Ensemble ensemble, ClientSettings settings) {
-
-    private static final Pattern COMMAND_PATH = Pattern.compile("(?m)^Command path: ((?:/[\\w./~-]*+)?)$");
 
     /** Either the value or the failure is null. */
     public record Result<T>(Member member, T value, IOException failure) {}
@@ -80,7 +77,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
     }
 
     private AdminRoute httpRoute(Member member) throws IOException {
-        PeerFacts facts = PeerFacts.parse(member.peer());
+        PeerFacts facts = member.report().facts();
         if (facts.admin() == null) {
             throw new IOException("The AdminServer of " + member.name()
                     + (facts.release() == null
@@ -98,10 +95,9 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
                 && !listensOnLoopback(host, facts.admin().port());
         Server admin =
                 new Server(viaLoopback ? "localhost" : host, facts.admin().port());
-        Matcher path = COMMAND_PATH.matcher(member.peer());
         URI url = URI.create((facts.admin().https() ? "https://" : "http://")
                 + admin
-                + (path.find() ? path.group(1) : AdminClient.DEFAULT_PATH));
+                + Objects.requireNonNullElse(member.report().commandPath(), AdminClient.DEFAULT_PATH));
         return HttpRoute.found(url, settings, isLocal);
     }
 

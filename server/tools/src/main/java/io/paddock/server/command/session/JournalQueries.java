@@ -1,5 +1,6 @@
 package io.paddock.server.command.session;
 
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.command.servers.AdminClient;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.servers.Members;
@@ -80,7 +81,7 @@ public final class JournalQueries {
             }
             return parser.apply(body);
         } catch (IllegalArgumentException refused) {
-            boolean isUnknown = String.valueOf(refused.getMessage()).startsWith("Unknown command");
+            boolean isUnknown = ServerStatus.lacksCommand(refused.getMessage());
             throw new IOException(
                     isUnknown ? "The server runs ZooKeeper or an earlier release." : refused.getMessage(), refused);
         }
