@@ -1,5 +1,6 @@
 """What helm makes of the chart."""
 
+import base64
 import io
 import json
 import re
@@ -29,6 +30,7 @@ EVERYTHING = {
     "networkPolicy": {"enabled": True, "clientsFrom": [{"namespaceSelector": {}}], "metricsFrom": [{"ipBlock": {"cidr": "192.0.2.0/24"}}]},
     "service": {"type": "LoadBalancer", "annotations": {"internal": "true"}, "loadBalancerSourceRanges": ["192.0.2.0/24"]},
     "serviceAccount": {"create": True, "annotations": {"role": "123"}},
+    "accessPolicy": "mode audit\nend\n",
     "commonLabels": {"owner": "yes"},
     "imagePullPolicy": "Never",
     "initContainers": [{"name": "first", "image": "other"}],
@@ -126,6 +128,15 @@ def rendering(namespace):
 
 
 class RenderingTest(unittest.TestCase):
+    def test_a_changed_access_policy_restarts_no_pod(self):
+        text = '\ufeffmode enforce\r\ngrant "/é: {{ x }}" ip:10.0.0.1 r\r\nend\r\n'
+        before, after = render({"accessPolicy": "mode audit\nend"}), render({"accessPolicy": text})
+        self.assertEqual(before["StatefulSet/paddock"], after["StatefulSet/paddock"])
+        self.assertEqual(base64.b64decode(after["Secret/paddock-access-policy"]["data"]["access.policy"]).decode(), text)
+        self.assertIn("accessPolicyFile=/access/access.policy", environment({"accessPolicy": text})["ZOO_CFG_EXTRA"])
+        with self.assertRaisesRegex(Refused, "--set-file"):
+            render({"accessPolicy": "access.policy"})
+
     def test_lint_passes(self):
         for values in ({}, EVERYTHING, yaml.safe_load(manual.block("Values"))):
             self.assertIn("0 chart(s) failed", helm("lint", "--strict", CHART, values=values))

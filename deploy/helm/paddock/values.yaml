@@ -93,6 +93,9 @@ sasl:
   # A running ensemble must go through them in this order.
   quorum: none
 
+# The text of an access policy, as in docs/security/secure-ensemble.md. Adding or removing it restarts the servers; changing it does not.
+accessPolicy: ""
+
 # The next two need the Prometheus Operator.
 serviceMonitor:
   enabled: false

@@ -1,6 +1,7 @@
 """The parts of the check, in the order in which they run."""
 
 from part import Part
+from parts import access, securing
 from parts import backups, clients, corruption, coverage, health, history, maintenance, membership, outages, performance, refusals, space
 
 PARTS: list[Part] = [
@@ -28,4 +29,6 @@ PARTS: list[Part] = [
     Part("no-quorum", outages.no_quorum, (), "no-quorum#Diagnose quorum loss", ends_sessions=True),
     Part("restore", backups.restore_ensemble, ("backup",), ends_sessions=True),
     Part("coverage", lambda ensemble: coverage.nothing_is_left_out(ensemble, PARTS)),
+    Part("access", access.confine_applications, ("access",), modes=("tls", "open"), layout=access.layout),
+    Part("secure-ensemble", securing.four_restarts, ("access", "restart"), modes=("open",), layout=securing.layout),
 ]

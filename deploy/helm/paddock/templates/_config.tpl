@@ -18,6 +18,9 @@ update, and a container that restarts in an old pod keeps its old configuration.
 # A pod's name may not resolve yet when its server starts.
 quorumListenOnAllIPs: true
 metricsPort: 7000
+{{- if .Values.accessPolicy }}
+accessPolicyFile: /access/access.policy
+{{- end }}
 {{- with .Values.tls }}
 {{- if .secretName }}
 secureClientPort: 2281

@@ -111,6 +111,10 @@ spec:
             {{- if (.Values.sasl).secretName }}
             - {name: sasl, mountPath: /sasl, readOnly: true}
             {{- end }}
+            {{- if .Values.accessPolicy }}
+            # With a subPath, the file would never be updated.
+            - {name: access-policy, mountPath: /access, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -130,6 +134,12 @@ spec:
             secretName: {{ quote . }}
             defaultMode: 288 # 0440
             items: [{key: jaas.conf, path: jaas.conf}]
+        {{- end }}
+        {{- if .Values.accessPolicy }}
+        - name: access-policy
+          secret:
+            secretName: {{ $name }}-access-policy
+            defaultMode: 288 # 0440
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

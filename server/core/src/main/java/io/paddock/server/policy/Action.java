@@ -63,6 +63,11 @@ public enum Action {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the permissions of the smallest grant that allows this action, as bits of {@link Acl}. */
+    public int leastGrant() {
+        return isAllowedBy(Acl.READ | Grants.STAT | Grants.DATA) ? Acl.READ : permissions;
+    }
+
     boolean isAllowedBy(int granted) {
         return (this == GET_ACL || this == CONNECT) ? isHelpedBy(granted) : (granted & permissions) == permissions;
     }

@@ -14,12 +14,13 @@ final class Help {
 
     private static final List<Group> GROUPS = List.of(
             new Group(List.of("start", "stop", "restart", "run"), "Control this server; run stays in the foreground"),
+            new Group(List.of("sessions", "session"), "List the clients, or show why one session ended"),
             new Group(List.of("drain", "undrain"), "Move all clients away for maintenance, or accept them again"),
             new Group(List.of("log", "snapshot"), "Print, repair or compare data files"));
 
     /** The only commands that a typo may suggest. The others delete data, or take a server or its clients out of service. */
     private static final String HARMLESS_COMMANDS =
-            "status|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|completion"
+            "status|access|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|completion"
                     + "|member|backup|take|list|verify|export|log|snapshot|dump|summary|compare";
 
     private static final String DESTRUCTIVE_OPTIONS = "--(force|foreign|keep|keep-one|yes|apply|overwrite|delete.*)";

@@ -1,6 +1,7 @@
 package io.paddock.server.command;
 
 import io.paddock.server.admin.Version;
+import io.paddock.server.command.access.AccessCommand;
 import io.paddock.server.command.demo.DemoCommand;
 import io.paddock.server.command.history.HistoryCommand;
 import io.paddock.server.command.history.RestoreSubtreeCommand;
@@ -43,6 +44,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             StatusCommand.class,
             SessionCommand.class,
             SessionsCommand.class,
+            AccessCommand.class,
             HistoryCommand.class,
             RestoreSubtreeCommand.class,
             InspectCommand.class,

@@ -3,6 +3,7 @@ package io.paddock.server.command.status;
 import io.paddock.server.admin.ServerStatus.Resource;
 import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
+import io.paddock.server.command.servers.PolicyComparison;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.probe.Lag;
 import io.paddock.server.doctor.probe.Status;
@@ -30,6 +31,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     static Verdict of(List<ServerRow> rows, Ensemble ensemble) {
         List<String> problems = new ArrayList<>();
         rows.forEach(row -> addProblems(row, ensemble, problems));
+        problems.addAll(
+                PolicyComparison.problems(rows.stream().map(ServerRow::member).toList()));
         List<ServerRow> active = select(rows, row -> row.role().isActive());
         List<ServerRow> leaders = select(rows, row -> row.role() == Role.LEADER || row.role() == Role.STANDALONE);
         if (active.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.paddock.server.doctor.installation;
 
 import io.paddock.common.login.JaasSection;
+import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.access.AuthPackets;
 import io.paddock.server.auth.ProviderCheck;
@@ -11,14 +12,17 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.policy.InvalidPolicy;
+import io.paddock.server.runtime.settings.PolicyFile;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginException;
 
-/** Checks authentication providers and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
+/** Checks authentication providers, the access policy and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
 record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
 
     /** The properties and the loader are those that the server would have. Only trusted properties may apply to this process. */
@@ -71,6 +75,21 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
                     Keys.ENFORCE_SCHEMES.name(),
                     "Clients must authenticate with the scheme " + scheme + ", but no provider has that scheme.",
                     "Enable the scheme with authProvider.<name>=<class>, or stop enforcing it.");
+        }
+        policy(config.access().policyFile(), allBuiltIn);
+    }
+
+    private void policy(Path file, boolean knowsAllSchemes) {
+        try {
+            if (file != null
+                    && !PolicyFile.read(file, new AccessRules(config.access().options()))
+                            .isEnforced()) {
+                report.warning(Check.ACCESS_POLICY, file, "Audit mode refuses nothing.", "Set mode enforce.");
+            }
+        } catch (InvalidPolicy e) {
+            Severity severity = knowsAllSchemes ? Severity.BLOCKER : Severity.WARNING;
+            String remedy = "Correct the file" + (knowsAllSchemes ? "." : ", unless a custom provider has the scheme.");
+            report.add(severity, Check.ACCESS_POLICY, file, e.getMessage() + ".", remedy);
         }
     }
 

@@ -26,6 +26,7 @@ public enum Check {
     LARGE_CHILD_LIST,
     SEQUENCE_OVERFLOW,
     OPEN_ACL,
+    ACCESS_POLICY,
     PORT,
     LOGGING;
 

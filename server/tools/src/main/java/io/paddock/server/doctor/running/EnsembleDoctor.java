@@ -3,10 +3,12 @@ package io.paddock.server.doctor.running;
 import io.paddock.client.Client;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.policy.PolicyStatus;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.servers.MemberSearch;
 import io.paddock.server.command.servers.Members;
+import io.paddock.server.command.servers.PolicyComparison;
 import io.paddock.server.doctor.probe.Create2Advice;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
@@ -95,6 +97,9 @@ public final class EnsembleDoctor {
                         .collect(Collectors.joining(", "))
                 + ".");
         report.figure("servers", serving.size());
+        for (String problem : PolicyComparison.problems(found.list())) {
+            report.warning(Check.ACCESS_POLICY, "ensemble", problem, "Give every server the same valid file.");
+        }
         MembershipCheck.run(serving, members, report);
         if (members != null) {
             Create2Advice.report(
@@ -161,7 +166,10 @@ public final class EnsembleDoctor {
             new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
                     .run(target.chroot().isEmpty() ? "/" : target.chroot(), settings.usesSasl(), report);
         }
-        checks.report(report);
+        boolean hasPolicy = serving.stream()
+                .map(each -> PolicyStatus.parse(each.member().peer()))
+                .allMatch(policy -> policy != null && policy.enforced());
+        checks.report(report, hasPolicy);
         return checks.treeBytes();
     }
 }

@@ -37,7 +37,7 @@ final class ZnodeChecks {
             Check.SEQUENCE_OVERFLOW,
             "If applications create sequential znodes here, delete and recreate the parent while they are stopped. That resets the counter.");
     private final Worst openAcls =
-            new Worst(Check.OPEN_ACL, "Restrict the subtree with setAcl -R. See docs/security/acls.md.");
+            new Worst(Check.OPEN_ACL, "Enforce an access policy, or use setAcl -R. See docs/security/acls.md.");
     private long znodes;
     private long treeBytes;
 
@@ -101,11 +101,14 @@ final class ZnodeChecks {
         return treeBytes;
     }
 
-    void report(Report report) {
+    void report(Report report, boolean policyIsEnforced) {
         report.describe("Scanned " + znodes + " znodes, which take " + SizeText.of(treeBytes) + " in Paddock.");
         report.figure("znodes", znodes);
         report.figure("treeBytes", treeBytes);
-        List.of(largeData, largeLists, sequences, openAcls).forEach(worst -> worst.report(report));
+        List.of(largeData, largeLists, sequences).forEach(worst -> worst.report(report));
+        if (!policyIsEnforced) {
+            openAcls.report(report);
+        }
     }
 
     private String ofMaxBuffer(long bytes) {

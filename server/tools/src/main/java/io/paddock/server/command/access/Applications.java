@@ -1,0 +1,95 @@
+package io.paddock.server.command.access;
+
+import io.paddock.common.AuthId;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.policy.Action;
+import io.paddock.server.policy.Observations.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Groups clients into applications: by the user's {@code NAME=ID} values, or else by their most specific identity. */
+record Applications(List<String> named, List<String> ignored) {
+    /** The grantees are the identities for its grants. A client is a list of identities. */
+    record Application(String name, Set<String> grantees, List<List<String>> clients, List<Row> rows) {}
+
+    private static final AccessRules SCHEMES = new AccessRules(AuthOptions.DEFAULT);
+    /** Several applications may share a host's certificate, and any client can claim a digest user's name. */
+    private static final List<String> PREFERRED =
+            List.of("sasl:.+", "(?!ip:|digest:|x509:)[^:]+:.+", "x509:.+", "digest:.*", "ip:.+");
+
+    Applications {
+        if (!named.stream().allMatch(app -> app.matches("[^=:]+=(?!digest:).+") && isValid(app.split("=", 2)[1]))
+                || !ignored.stream().allMatch(Applications::isValid)) {
+            throw new UsageError("Expected values such as --app kafka=ip:10.0.1.0/24 and --ignore x509:CN=monitor."
+                    + " In --app, name a digest user by its addresses.");
+        }
+    }
+
+    List<Application> of(List<Row> rows) {
+        Map<List<String>, List<Row>> clients = rows.stream().collect(Collectors.groupingBy(Row::identities));
+        Map<String, Application> byName = new TreeMap<>();
+        clients.forEach((seen, own) -> {
+            // A client may restore its watches before it authenticates.
+            List<List<String>> authenticated = clients.keySet().stream()
+                    .filter(other -> other.size() > seen.size() && other.containsAll(seen))
+                    .toList();
+            boolean isEarly = authenticated.size() == 1 && own.stream().allMatch(Applications::onlyRestoresWatches);
+            List<String> client = isEarly ? authenticated.get(0) : seen;
+            if (ignored.stream().noneMatch(identity -> matches(identity, client))) {
+                String[] label = nameAndGrantee(client);
+                Application app = byName.computeIfAbsent(
+                        label[0], name -> new Application(name, new TreeSet<>(), new ArrayList<>(), new ArrayList<>()));
+                app.grantees.add(label[1]);
+                app.clients.add(client);
+                app.rows.addAll(own);
+            }
+        });
+        for (String app : named) { // A standby host may have sent nothing yet.
+            String[] label = app.split("=", 2);
+            Stream.ofNullable(byName.get(label[0])).forEach(observed -> observed.grantees.add(label[1]));
+        }
+        return List.copyOf(byName.values());
+    }
+
+    /** The servers reveal no hash, so a digest user's grants go to its address. */
+    private String[] nameAndGrantee(List<String> client) {
+        List<String> ranked = PREFERRED.stream()
+                .flatMap(pattern -> client.stream().filter(identity -> identity.matches("(?s)" + pattern)))
+                .toList();
+        String best = ranked.get(0);
+        String grantee = best.startsWith("digest:") ? ranked.get(ranked.size() - 1) : best;
+        return named.stream()
+                .map(app -> app.split("=", 2))
+                .filter(label -> matches(label[1], client))
+                .findFirst()
+                .orElse(new String[] {best.equals(grantee) ? best : best + " at " + grantee, grantee});
+    }
+
+    static boolean onlyRestoresWatches(Row row) {
+        return row.actions().equals(List.of(Action.RESTORE_WATCH));
+    }
+
+    static boolean matches(String identity, List<String> client) {
+        Stream<AuthId> addresses =
+                client.stream().filter(own -> own.startsWith("ip:")).map(Applications::address);
+        return identity.startsWith("ip:")
+                ? SCHEMES.names(address(identity), addresses.toList())
+                : client.contains(identity);
+    }
+
+    private static boolean isValid(String identity) {
+        return identity.startsWith("ip:") ? SCHEMES.isValid(address(identity)) : identity.matches("[\\w.-]+:.+");
+    }
+
+    private static AuthId address(String identity) {
+        return new AuthId("ip", identity.substring("ip:".length()));
+    }
+}

@@ -1,0 +1,37 @@
+package io.paddock.server.command.servers;
+
+import io.paddock.server.admin.policy.PolicyStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Each server checks only its own clients, so all servers need the same access policy. */
+public final class PolicyComparison {
+    private PolicyComparison() {}
+
+    /** Returns nothing if no server has a policy. Only the client port shows a server's policy. */
+    public static List<String> problems(List<Member> members) {
+        List<String> problems = new ArrayList<>();
+        Map<String, String> serversByPolicy = new LinkedHashMap<>();
+        for (Member member : members) {
+            PolicyStatus policy = PolicyStatus.parse(member.peer());
+            if (policy != null) {
+                String text = (policy.enforced() ? "enforce " : "audit ") + policy.fingerprint();
+                serversByPolicy.merge(
+                        text, text + " on " + member.name(), (all, next) -> all + " and " + member.name());
+                if (policy.reloadFailed()) {
+                    problems.add("The access policy file of " + member.name()
+                            + " cannot be loaded, so that server would not start again. Its log names the cause.");
+                }
+            } else if (member.isServing() && member.address() != null) {
+                problems.add("No access policy restricts the clients of " + member.name()
+                        + ". It lacks accessPolicyFile, or runs ZooKeeper or an earlier release.");
+            }
+        }
+        if (serversByPolicy.size() > 1) {
+            problems.add("The access policies differ: " + String.join("; ", serversByPolicy.values()) + ".");
+        }
+        return serversByPolicy.isEmpty() ? List.of() : problems;
+    }
+}

@@ -1,0 +1,145 @@
+package io.paddock.tests.tools.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.AccessList;
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.server.command.PaddockMain;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.embedded.Configuration;
+import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FourLetterWord;
+import io.paddock.testsupport.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code access}, {@code status} and the doctor say about access policies. */
+@Timeout(240)
+class AccessTest {
+    private static final String AUDIT = "mode audit\nend\n";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @TempDir
+    private Path folder;
+
+    private final List<EmbeddedServer> servers = new ArrayList<>();
+    private final List<Integer> ports = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.forEach(EmbeddedServer::close);
+    }
+
+    @Test
+    void theRequestsOfAllServersAreReportedDraftedAndExplained() throws Exception {
+        start(AUDIT, AUDIT);
+        for (int id = 0; id < 2; id++) {
+            try (Client client = Client.builder("127.0.0.1:" + ports.get(id))
+                    .auth("digest", "ann:secret")
+                    .open()) {
+                client.blocking().create(NewNode.persistent("/é&" + id));
+            }
+        }
+        String hash = AccessList.digestId("ann", "secret").substring("ann:".length());
+        assertThat(paddock("access")).startsWith("3 ").contains("digest:ann", "/é&0", "/é&1");
+        assertThat(paddock("access --json"))
+                .startsWith("3 {")
+                .contains("digest:ann")
+                .doesNotContain(hash);
+        assertThat(paddock("access --draft --ignore ip:127.0.0.0/8"))
+                .startsWith("3 ")
+                .contains("grants nothing");
+        assertThat(paddock("access --draft --app a=ip:host")).startsWith("2 ");
+        String draft = paddock("access --draft");
+        assertThat(draft).startsWith("0 mode audit");
+
+        install(draft.substring(2).replace("audit", "enforce"), "policy: enforce", 0, 1);
+        assertThat(paddock("access")).startsWith("0 ").contains("allows everything");
+        assertThat(paddock("access --explain write /é&1/x digest:ann ip:127.0.0.1"))
+                .startsWith("0 ")
+                .contains("line 5: grant /é&1 ip:127.0.0.1 cdrw");
+        assertThat(paddock("access --explain read /é&1 ip:10.0.0.1"))
+                .startsWith("3 ")
+                .contains("no grant");
+        assertThat(paddock("access --explain steal / ip:10.0.0.1"))
+                .startsWith("1 ")
+                .contains("must be one of");
+        assertThat(paddock("access --draft")).startsWith("1 ").contains("what it has refused");
+        assertThat(paddock("doctor --json 127.0.0.1:" + ports.get(0)))
+                .contains("treeBytes")
+                .doesNotContain("open-acl", "access-policy");
+    }
+
+    @Test
+    void differingMissingAndUnusablePoliciesAreFlagged() throws Exception {
+        start(AUDIT, "mode enforce\nend\n", null);
+        install("mode audit\ngrant /a\nend\n", "reload failed", 0);
+
+        for (String command : List.of("status", "access", "doctor --json 127.0.0.1:" + ports.get(0))) {
+            Eventually.eventually(
+                    PATIENCE,
+                    () -> assertThat(paddock(command))
+                            .doesNotStartWith("0 ")
+                            .contains(
+                                    "policies differ",
+                                    "restricts the clients of server 2",
+                                    "server 0 cannot be loaded"));
+        }
+        assertThat(paddock("doctor --json " + folder.resolve("0/zoo.cfg")))
+                .startsWith("2 ")
+                .contains("line 2: expected grant");
+    }
+
+    private void start(String... policies) throws Exception {
+        StringBuilder common = new StringBuilder("initLimit=10\nsyncLimit=5\nadmin.enableServer=false\n");
+        common.append("DigestAuthenticationProvider.superDigest=").append(AccessList.digestId("super", "power"));
+        for (int id = 0; id < policies.length; id++) {
+            ports.add(FreePorts.one());
+            common.append(
+                    "\nserver.%d=127.0.0.1:%d:%d;%d".formatted(id, FreePorts.one(), FreePorts.one(), ports.get(id)));
+        }
+        for (int id = 0; id < policies.length; id++) {
+            Path data = Files.createDirectory(folder.resolve(Integer.toString(id)));
+            Files.writeString(data.resolve("myid"), Integer.toString(id));
+            String key = policies[id] == null
+                    ? ""
+                    : "\naccessPolicyFile=" + Files.writeString(data.resolve("policy"), policies[id]);
+            Path config = Files.writeString(data.resolve("zoo.cfg"), common + "\ndataDir=" + data + key);
+            servers.add(EmbeddedServer.start(Configuration.of(config).withoutSystemProperties()));
+        }
+        for (EmbeddedServer server : servers) {
+            server.awaitServing(PATIENCE);
+        }
+    }
+
+    private void install(String policy, String expected, int... ids) throws Exception {
+        for (int id : ids) {
+            Files.writeString(folder.resolve(id + "/policy"), policy);
+        }
+        for (int id : ids) {
+            Eventually.eventually(
+                    PATIENCE,
+                    () -> assertThat(FourLetterWord.ask(ports.get(id), "peer")).contains(expected));
+        }
+    }
+
+    /** Returns the exit code and the output. */
+    private String paddock(String command) throws InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Map<String, String> environment =
+                Map.of("ZOO_AUTH", "digest super:power", "PADDOCK_CONFIG", folder + "/0/zoo.cfg");
+        return PaddockMain.run(new Terminal(out, out, environment), command.split(" ", -1)) + " " + out.toString(UTF_8);
+    }
+}
