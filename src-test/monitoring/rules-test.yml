@@ -371,3 +371,25 @@ tests:
         exp_samples:
           - {labels: '{paddock_ensemble="late"}', value: 1}
           - {labels: '{paddock_ensemble="down"}', value: 1}
+
+  - name: an observer is behind if it says so or is out of reach, but not after its promotion
+    interval: 1m
+    input_series:
+      - {series: 'up{job="p", paddock_ensemble="e", instance="ok"}', values: 1+0x90}
+      - {series: 'observer_lag_ms{job="p", paddock_ensemble="e", instance="ok"}', values: 10000+0x90}
+      - {series: 'up{job="p", paddock_ensemble="e", instance="slow"}', values: 1+0x90}
+      - {series: 'observer_lag_ms{job="p", paddock_ensemble="e", instance="slow"}', values: 11000+0x90}
+      - {series: 'up{job="p", paddock_ensemble="e", instance="cut"}', values: 1+0x9 0+0x80}
+      - {series: 'observer_lag_ms{job="p", paddock_ensemble="e", instance="cut"}', values: 0+0x9 stale}
+      - {series: 'up{job="p", paddock_ensemble="e", instance="promoted"}', values: 1+0x19 0+0x70}
+      - {series: 'observer_lag_ms{job="p", paddock_ensemble="e", instance="promoted"}', values: 0+0x9 stale}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertstate="firing", alertname="PaddockObserverBehind"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{instance="slow"}', value: 1}
+          - {labels: '{instance="cut"}', value: 1}
+      - expr: sum(time() - paddock:observer_time{instance="cut"})
+        eval_time: 89m
+        exp_samples:
+          - {labels: '{}', value: 4800}

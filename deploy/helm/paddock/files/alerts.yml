@@ -137,6 +137,21 @@ groups:
           summary: The {{ with $labels.key }}follower {{ . }} of{{ else }}server{{ end }} {{ $labels.instance }} lags by {{ $value }} transactions.
           runbook: docs/runbooks/slow-writes.md
 
+      # When each observer last had every write. The rule remembers the time while the observer cannot be scraped, as behind a cut link.
+      - record: paddock:observer_time
+        expr: >-
+          time() - observer_lag_ms / 1000
+          or (paddock:observer_time + 0 and on (job, namespace, instance) paddock:up == 0)
+
+      - alert: PaddockObserverBehind
+        expr: time() - paddock:observer_time > 10
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The observer {{ $labels.instance }} may lack the writes of the last {{ $value | humanizeDuration }}.
+          runbook: docs/runbooks/server-down.md#an-observer-is-behind
+
       # 500 is half of the default globalOutstandingLimit.
       - alert: PaddockBackpressure
         expr: >-

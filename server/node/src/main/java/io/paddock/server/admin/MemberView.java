@@ -36,6 +36,11 @@ public interface MemberView {
 
     default void resetProposalSizes() {}
 
+    /** Returns the time span of the writes that this server may lack, or null unless it is an observer. Never waits. */
+    default Long observerLagMs() {
+        return null;
+    }
+
     /** Returns the addresses of the connected followers and observers, by server id. Never waits. */
     default Map<Long, InetSocketAddress> learners() {
         return Map.of();

@@ -37,6 +37,8 @@ final class PeerText {
         if (members != null) {
             text.append("Id: ").append(config.serverId()).append('\n');
             EnsembleText.write(members).lines().forEach(line -> text.append("Membership: " + line + "\n"));
+            Long lagMs = member.observerLagMs();
+            text.append(lagMs == null ? "" : "Observer lag: " + lagMs + " ms\n");
         }
         if (!config.admin().commandUrl().equals(Keys.ADMIN_URL.fallback())) {
             text.append("Command path: ").append(config.admin().commandUrl()).append('\n');

@@ -146,6 +146,10 @@ public record ServerStatus(String srvr, String peer) {
         return hex == null ? UNKNOWN : Long.parseUnsignedLong(hex, 16);
     }
 
+    public long observerLagMs() {
+        return number("Observer lag: ", peer);
+    }
+
     public long nodeCount() {
         return number("Node count: ", srvr);
     }

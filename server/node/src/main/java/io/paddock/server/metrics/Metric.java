@@ -206,6 +206,8 @@ public enum Metric {
     LEARNER_LAG(Kind.GAUGE_BY_KEY),
     /** On a follower or observer: transactions that the leader has announced and this server has not applied. Paddock only. */
     LAG(Kind.ROLE_GAUGE),
+    /** On an observer, also without a leader: time in ms since it was last known to have every committed write. Paddock only. */
+    OBSERVER_LAG_MS(Kind.ROLE_GAUGE),
     /** Time in ms since this server became leader. */
     LEADER_UPTIME(Kind.ROLE_GAUGE),
     /** Proposals that this server made as leader. */

@@ -33,6 +33,7 @@ final class EnsembleMember implements RunMode {
     private final MemberMemory memory;
     private final SoleMemberRestoration restoration;
     private final MemberQueries queries;
+    private final Staleness staleness;
     private final MemberStorage storage;
     private final RoleReports reports;
     private final PeerNetwork network;
@@ -56,9 +57,11 @@ final class EnsembleMember implements RunMode {
         RoleLog roleLog = new RoleLog(sid, election, parts.database().quarantineFolders(), System.nanoTime());
         RoleTimes times = new RoleTimes(replicaThread.counters(), System.nanoTime());
         this.storage = new MemberStorage(parts, self.history());
+        long dataAgeMs = parts.machine().clock().wallMs() - recovered.newestTimeMs();
+        this.staleness = new Staleness(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), dataAgeMs);
         // The network has threads, so it comes after the steps that can fail.
         this.network = new PeerNetwork(parts, memory, times, storage::tryAccept);
-        this.queries = new MemberQueries(parts, memory, network.port(), times);
+        this.queries = new MemberQueries(parts, memory, network.port(), times, staleness);
         this.reports = new RoleReports(parts, roleLog, times, queries.gauges());
         this.replica = new Replica(
                 recovered.tree(),
@@ -75,7 +78,9 @@ final class EnsembleMember implements RunMode {
 
     private void afterStep() {
         network.port().flush();
-        periods.afterStep(replica, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        periods.afterStep(replica, nowMs);
+        staleness.afterStep(replica.role(), nowMs);
         if (reports.afterStep(replica.role())) {
             onJoined(replica.role());
         }

@@ -7,6 +7,7 @@ import io.paddock.server.admin.MemberView;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.metrics.LearnerView;
+import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.zab.EnsembleRole;
@@ -44,11 +45,12 @@ final class MemberQueries implements MemberView {
     private final PeerPort port;
     private final RoleTimes times;
     private final RoleGauges gauges;
+    private final Staleness staleness;
 
     /** Null before the first query. Any thread reads and writes it. */
     private volatile Cached cached;
 
-    MemberQueries(ServerParts parts, MemberMemory memory, PeerPort port, RoleTimes times) {
+    MemberQueries(ServerParts parts, MemberMemory memory, PeerPort port, RoleTimes times, Staleness staleness) {
         this.sid = parts.config().serverId();
         this.hasObserverMasters = parts.config().ensemble().observers().hasMasters();
         this.replicaThread = parts.replicaThread();
@@ -56,6 +58,8 @@ final class MemberQueries implements MemberView {
         this.port = port;
         this.times = times;
         this.gauges = new RoleGauges(parts.metrics(), sid, memory::current, this::followership, this::lag);
+        this.staleness = staleness;
+        parts.metrics().optionalGauge(Metric.OBSERVER_LAG_MS, this::observerLagMs, ms -> ms);
     }
 
     RoleGauges gauges() {
@@ -126,6 +130,11 @@ final class MemberQueries implements MemberView {
         Progress progress = learner.serves() ? Progress.SERVES : Progress.SYNCHRONIZES;
         boolean voter = learner.follower() && ensemble.isVoter(learner.sid());
         return new Member(learner.sid(), voter, progress, learner.behind());
+    }
+
+    @Override
+    public Long observerLagMs() {
+        return members().isVoter(sid) ? null : staleness.ms(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     @Override

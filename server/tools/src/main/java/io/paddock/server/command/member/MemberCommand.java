@@ -29,8 +29,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** {@code paddock member}, and its alias {@code zkMember.sh}. */
 @Command(
         name = "member",
-        header = "Add this server to an ensemble, or remove it",
-        subcommands = {MemberCommand.Begin.class, Join.class, Leave.class, MemberCommand.Maintain.class})
+        header = "Add or remove this server, or switch the voters",
+        subcommands = {MemberCommand.Begin.class, Join.class, Leave.class, Switch.class, MemberCommand.Maintain.class})
 public final class MemberCommand implements Aliased {
 
     private static final String USAGE = """

@@ -78,9 +78,13 @@ record MemberSession(Client client) implements AutoCloseable {
     }
 
     void change(List<Peer> joining, List<Long> leaving) throws IOException, InterruptedException {
-        Reconfiguration change = Reconfiguration.incremental(
+        change(Reconfiguration.incremental(
                 joining.stream().map(MemberLines::line).toList(),
-                leaving.stream().map(String::valueOf).toList());
+                leaving.stream().map(String::valueOf).toList()));
+    }
+
+    /** The caller must check the result of a change with a version, because a repeated attempt cannot tell who has raised the version. */
+    void change(Reconfiguration change) throws IOException, InterruptedException {
         BlockingClient server = client.blocking();
         long endNanos = System.nanoTime() + CAUGHT_UP_WITHIN.toNanos();
         boolean mayHaveChanged = false;
@@ -92,6 +96,9 @@ record MemberSession(Client client) implements AutoCloseable {
                 mayHaveChanged = true;
                 server.awaitConnected(REACHED_WITHIN); // Once more does no harm: the members are then what they are.
             } catch (RefusedException e) {
+                if (mayHaveChanged && e.is(ErrorCode.BAD_VERSION)) {
+                    return;
+                }
                 boolean late = e.is(ErrorCode.NEW_CONFIG_NO_QUORUM) || e.is(ErrorCode.RECONFIG_IN_PROGRESS);
                 if (!late || System.nanoTime() - endNanos > 0) {
                     String reason = reasonOf(e, server, change);

@@ -53,6 +53,10 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usag
         return member.report().zxid() >= 0 ? Zxid.toHex(member.report().zxid()) : null;
     }
 
+    Long observerLagMs() {
+        return member.report().observerLagMs() >= 0 ? member.report().observerLagMs() : null;
+    }
+
     Long znodes() {
         return member.report().nodeCount() >= 0 ? member.report().nodeCount() : null;
     }

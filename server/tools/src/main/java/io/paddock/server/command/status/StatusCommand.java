@@ -61,6 +61,7 @@ public final class StatusCommand implements Subcommand {
                     terminal.println(now.toString());
                 }
                 print(rows, verdict, terminal);
+                printObserverLag(rows, members.ensemble(), terminal);
             }
             if (!watch) {
                 return verdict.exit();
@@ -97,6 +98,19 @@ public final class StatusCommand implements Subcommand {
         }
     }
 
+    private static void printObserverLag(List<ServerRow> rows, Ensemble ensemble, Terminal terminal) {
+        List<String> lags = rows.stream()
+                .filter(row -> ensemble != null && row.id() != null && !ensemble.isVoter(row.id()))
+                .map(row -> row.member().name()
+                        + (row.observerLagMs() == null
+                                ? " unknown"
+                                : String.format(Locale.ROOT, " %.1f s", row.observerLagMs() / 1e3)))
+                .toList();
+        if (!lags.isEmpty()) {
+            terminal.println("Observer lag: " + String.join(", ", lags) + ".");
+        }
+    }
+
     private static Map<String, Object> fields(List<ServerRow> rows, Ensemble ensemble, Verdict verdict, Instant now) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("time", now.toString());
@@ -118,6 +132,7 @@ public final class StatusCommand implements Subcommand {
         fields.put("voter", (ensemble == null || row.id() == null) ? null : ensemble.isVoter(row.id()));
         fields.put("zxid", row.zxid());
         fields.put("lag", row.lag());
+        fields.put("observer_lag_ms", row.observerLagMs());
         fields.put("drained", row.member().isRunning() ? row.member().isDrained() : null);
         fields.put("connections", row.connections());
         fields.put("znodes", row.znodes());

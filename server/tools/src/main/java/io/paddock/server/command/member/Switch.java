@@ -1,0 +1,125 @@
+package io.paddock.server.command.member;
+
+import io.paddock.client.ClientException;
+import io.paddock.client.Reconfiguration;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.command.servers.Member;
+import io.paddock.server.command.servers.Members;
+import io.paddock.server.command.servers.ServerOptions;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Subcommand;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.doctor.probe.Lag;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Carries out a {@link SwitchPlan}. It keeps no state outside the ensemble, so it can be repeated. Used by the main thread. */
+@Command(name = "switch", header = "Move the votes to other members, and keep all sessions")
+final class Switch implements Subcommand {
+
+    private static final long POLL_MS = 500;
+
+    @Option(names = "--voters", paramLabel = "IDS", description = "The new voters, as in 4,5,6; the rest observe.")
+    String voters;
+
+    @Option(names = "--group", paramLabel = "IDS", description = "One group of new voters; repeat it for each site.")
+    List<String> groups;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "The wait for the voters; default: 60.")
+    int timeoutS = 60;
+
+    @Mixin
+    ServerOptions servers;
+
+    @Override
+    public Exit run(Terminal terminal) throws IOException, InterruptedException {
+        if ((voters == null) == (groups == null) || (groups != null && groups.size() < 2)) {
+            throw new UsageError("Give either --voters, or --group at least twice.");
+        }
+        Ensemble current = servers.members(terminal).ensemble();
+        if (current == null) {
+            throw new IOException("No member of an ensemble responds. Check --server with paddock status.");
+        } else if (current.peers().stream().anyMatch(Peer::hasWildcard)) {
+            throw new IOException("A server.N line has a wildcard address. Set its host name with reconfig first.");
+        }
+        SwitchPlan plan = SwitchPlan.of(current, groups == null ? List.of(voters) : groups);
+        List<Long> needed = plan.target().voters();
+        String outcome = "Nothing was changed.";
+        try (MemberSession session = new MemberSession(servers.openSession(terminal))) {
+            MemberCredentials.requireReconfigPermission(session.client().blocking());
+            current = await(current, needed, terminal);
+            for (Ensemble next : plan.steps()) {
+                terminal.println(next.equals(plan.target()) ? "Moving the votes." : "Preparing the new voters.");
+                terminal.flush();
+                outcome = "The switch is incomplete. Repeat it, or switch back.";
+                List<String> lines = EnsembleText.write(next)
+                        .lines()
+                        .filter(line -> !line.startsWith("version="))
+                        .toList();
+                session.change(Reconfiguration.replacing(lines).ifVersion(current.version()));
+                current = await(next, needed, terminal);
+            }
+        } catch (IOException | ClientException e) {
+            throw new IOException(String.valueOf(e.getMessage()).replaceFirst("\\.?$", ". ") + outcome, e);
+        }
+        terminal.println("The voters are " + needed + (groups == null ? "." : ", in " + groups.size() + " groups."));
+        return Exit.OK;
+    }
+
+    /** Waits until the needed servers are in sync in their expected roles. Returns the membership with its version. */
+    private Ensemble await(Ensemble expected, List<Long> needed, Terminal terminal)
+            throws IOException, InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
+        while (true) {
+            Members members = servers.members(terminal);
+            String obstacle = obstacle(members, expected, needed);
+            if (obstacle == null) {
+                return members.ensemble();
+            } else if (System.nanoTime() - endNanos >= 0) {
+                throw new IOException("After " + timeoutS + " s, " + obstacle + ". See paddock status.");
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    /** Returns null if there is none, and throws if waiting will not help. */
+    private static String obstacle(Members members, Ensemble expected, List<Long> needed)
+            throws IOException, InterruptedException {
+        List<Member> chosen = members.list().stream()
+                .filter(member -> needed.contains(member.id()))
+                .toList();
+        for (Member member : chosen) {
+            if (!member.isRunning() || member.isDrained()) {
+                throw new IOException("Server " + member.id()
+                        + (member.isDrained()
+                                ? " is drained. Undrain it."
+                                : " does not respond. Start it, or add its address to --server."));
+            } else if (!member.report().mode().hasQuorum()
+                    || (member.report().mode() == Mode.OBSERVER) == expected.isVoter(member.id())) {
+                return member.name() + " does not serve as "
+                        + (expected.isVoter(member.id()) ? "a voter" : "an observer");
+            }
+        }
+        List<Member> leaders = members.list().stream()
+                .filter(member -> member.report().mode() == Mode.LEADER && member.address() != null)
+                .toList();
+        if (members.ensemble() == null || !members.ensemble().sameMembers(expected)) {
+            return "the membership is not the expected one";
+        } else if (leaders.size() != 1 || !expected.isVoter(leaders.get(0).id())) {
+            return "the voters do not show exactly one leader on their client ports";
+        }
+        Lag lag = Lag.measure(
+                leaders.get(0).address(),
+                chosen.stream().map(Member::status).toList(),
+                members.settings().probe());
+        return lag.stuck().isEmpty() ? null : lag.stuck().get(0).server() + " lags behind the leader";
+    }
+}

@@ -1,0 +1,178 @@
+package io.paddock.server.command.member;
+
+import static io.paddock.testsupport.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.Reconfiguration;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.command.PaddockMain;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.config.ConfigResult;
+import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.runtime.PaddockServer;
+import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.FourLetterWord;
+import io.paddock.testsupport.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Server 1 is the first site, and the observers 2 and 3 are the second. All run in this JVM. */
+class TwoSitesTest {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    Path directory;
+
+    private final Map<Integer, Integer> ports = Map.of(1, FreePorts.one(), 2, FreePorts.one(), 3, FreePorts.one());
+    private final Map<Integer, PaddockServer> servers = new HashMap<>();
+    private final Map<String, String> environment = new HashMap<>(Map.of("ZOO_AUTH", "digest super:pw"));
+
+    @BeforeEach
+    void startAll() throws Exception {
+        StringBuilder common = new StringBuilder(
+                """
+                tickTime=2000
+                initLimit=10
+                syncLimit=5
+                reconfigEnabled=true
+                standaloneEnabled=false
+                admin.enableServer=false
+                4lw.commands.whitelist=*
+                DigestAuthenticationProvider.superDigest=%s
+                """.formatted(AclEntry.digest(0, "super", "pw").id()));
+        for (int id = 1; id <= 3; id++) {
+            common.append("server.%d=127.0.0.1:%d:%d:%s;%s\n"
+                    .formatted(
+                            id, FreePorts.one(), FreePorts.one(), id == 1 ? "participant" : "observer", address(id)));
+        }
+        for (int id = 1; id <= 3; id++) {
+            Path data = Files.createDirectories(directory.resolve(id + "/data"));
+            Files.writeString(data.resolve("myid"), id + "\n");
+            Files.writeString(data.resolveSibling("zoo.cfg"), common + "dataDir=" + data + "\n");
+            start(id);
+        }
+        awaitServing();
+    }
+
+    @AfterEach
+    void stopAll() throws Exception {
+        for (PaddockServer server : servers.values()) {
+            server.halt();
+        }
+    }
+
+    @Test
+    void sessionsSurviveAnInterruptedSwitchAndBothLayouts() throws Exception {
+        Ensemble original = members();
+        try (Client client = Client.builder(address(1))
+                .sessionTimeout(Duration.ofSeconds(40))
+                .auth("digest", "super:pw")
+                .open()) {
+            client.blocking().create(NewNode.ephemeral("/lock"));
+            Ensemble halfway = SwitchPlan.of(original, List.of("2,3")).steps().get(0);
+            assertThat(halfway.isQuorum(id -> id == 1)).isTrue();
+            assertThat(halfway.isQuorum(id -> id != 1)).isFalse();
+            client.blocking()
+                    .reconfig(Reconfiguration.replacing(
+                            EnsembleText.write(halfway).lines().toList()));
+
+            assertThat(run(0, "member switch --voters 2,3")).contains("Moving").doesNotContain("Preparing");
+            assertThat(members().voters()).containsExactly(2L, 3L);
+            assertThat(run(0, "member switch --voters 3,2")).doesNotContain("Moving");
+            run(0, "member switch --group 1 --group 2,3");
+            assertThat(members().groups()).hasSize(2);
+            run(0, "member switch --voters 1");
+            eventually(LIMIT, () -> assertThat(members().sameMembers(original)).isTrue());
+            assertThat(eventually(LIMIT, () -> client.blocking().exists("/lock")))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void aSwitchChecksBeforeItActs() throws Exception {
+        Ensemble original = members();
+        for (String wrong : List.of(
+                "", " --voters 2,9", " --voters 2,2", " --voters 2,", " --group 2", " --group 1,2 --group 2,3")) {
+            run(2, "member switch" + wrong);
+        }
+        servers.remove(3).halt();
+        assertThat(run(1, "member switch --voters 2,3")).contains("Server 3 does not respond", "Nothing was changed");
+        run(0, "drain");
+        assertThat(run(1, "member switch --voters 2")).contains("Server 2 is drained", "Nothing was changed");
+        environment.clear();
+        assertThat(run(1, "member switch --voters 2")).contains("permission denied", "Nothing was changed");
+        assertThat(members()).isEqualTo(original);
+    }
+
+    @Test
+    void anObserversLagGrowsWithoutALeaderAndSurvivesARestart() throws Exception {
+        assertThat(lagMs(1)).isEqualTo(ServerStatus.UNKNOWN);
+        try (Client client = Client.open(address(2))) {
+            client.blocking().create(NewNode.persistent("/written"));
+        }
+        servers.remove(1).halt();
+        servers.remove(3).halt();
+        eventually(LIMIT, () -> assertThat(lagMs(2)).isGreaterThan(1_500));
+        assertThat(run(4, "status")).containsPattern("Observer lag: server 2 \\d+\\.\\d s, server 3 unknown\\.");
+        assertThat(run(4, "status --json")).containsPattern("\"observer_lag_ms\": ?\\d{4}");
+        start(3);
+        assertThat(lagMs(3)).isGreaterThan(1_000);
+        start(1);
+        awaitServing();
+        eventually(LIMIT, () -> {
+            long earlier = lagMs(2);
+            Thread.sleep(50);
+            assertThat(lagMs(2))
+                    .as("confirmations lower it, even without writes")
+                    .isBetween(0L, earlier - 1);
+        });
+    }
+
+    private void start(int id) throws Exception {
+        ConfigResult result = ServerConfigReader.read(directory.resolve(id + "/zoo.cfg"), new Properties());
+        servers.put(id, new PaddockServer(((ConfigResult.Accepted) result).config(), (thread, cause) -> {}));
+        servers.get(id).start();
+    }
+
+    private void awaitServing() {
+        for (int port : ports.values()) {
+            eventually(LIMIT, () -> assertThat(FourLetterWord.ask(port, "srvr")).contains("Mode: "));
+        }
+    }
+
+    private String address(int id) {
+        return "127.0.0.1:" + ports.get(id);
+    }
+
+    private Ensemble members() throws IOException {
+        return ServerStatus.membership(FourLetterWord.ask(ports.get(2), "peer"));
+    }
+
+    private long lagMs(int id) throws IOException {
+        return new ServerStatus("", FourLetterWord.ask(ports.get(id), "peer")).observerLagMs();
+    }
+
+    private String run(int exitCode, String command) throws InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int actual = PaddockMain.run(
+                new Terminal(out, out, environment), (command + " --server " + address(2)).split(" ", -1));
+        assertThat(actual).as("%s: %s", command, out).isEqualTo(exitCode);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}
