@@ -22,6 +22,7 @@ final class Scenarios {
             HeavyVoterScenarioTest.class,
             BareQuorumScenarioTest.class,
             DivergedHistoryScenarioTest.class,
+            RecoveryScenarioTest.class,
             SilenceScenarioTest.class,
             SessionScenarioTest.class,
             ClientScenarioTest.class,

@@ -93,7 +93,10 @@ final class SimPeer implements Party {
 
     @Override
     public boolean listens() {
-        return up && (replicaRole() instanceof Establishing || replicaRole() instanceof Leading);
+        return up
+                && (replicaRole() instanceof Establishing
+                        || replicaRole() instanceof Leading
+                        || replica().participation().offersSnapshot());
     }
 
     @Override
@@ -318,7 +321,7 @@ final class SimPeer implements Party {
         }
         ghosts.found(found, state.lastZxid());
         storage.recovered(found);
-        EpochFiles.Epochs epochs = storage.loadEpochs(state.lastZxid());
+        EpochFiles.Epochs epochs = storage.loadEpochs(state);
         // A voter that every quorum needs starts with an empty tree, but has its data again only in its first epoch.
         wiped = state.lastZxid() == -1 || (wiped && epochs.current() == 0);
         storage.started();
@@ -379,6 +382,12 @@ final class SimPeer implements Party {
         storage.wipe();
         wiped = true;
         ghosts.lost();
+    }
+
+    /** An offline tool has replaced its files with this history. */
+    void replacedOffline(GhostNode node) {
+        ghosts.replaced(node, node.zxid);
+        storage.recovered(node);
     }
 
     /** Whether all that it ever acknowledged is committed. */

@@ -120,6 +120,7 @@ final class SimProcess implements PeerWorld {
     private SpaceChecker.Limits heldUnder;
 
     private boolean memoryRots;
+    private boolean restoresSnapshot;
     /** A step is scheduled, and inputs gather until then. */
     private boolean late;
 
@@ -400,6 +401,13 @@ final class SimProcess implements PeerWorld {
         replica.participation().onUnlinked(link, why);
     }
 
+    /** The AdminServer's {@code restore}. */
+    void restore(Tree given) {
+        restoresSnapshot = true;
+        replica.restore(given);
+        restoresSnapshot = false;
+    }
+
     /** A client says that it lives. */
     void touch(long sessionId) {
         replica.clients().onTouched(sessionId, clock.localMs());
@@ -458,7 +466,9 @@ final class SimProcess implements PeerWorld {
             }
         } else if (packet.type() == PacketType.LEADER_ACK) {
             ghosts.acknowledged(world.witness().acks(peer, packet.zxid()));
-        } else if (packet.type() == PacketType.ACK_EPOCH && !skipsLog()) {
+        } else if (packet.type() == PacketType.ACK_EPOCH
+                && !skipsLog()
+                && !(history.isSuperseded() && packet.zxid() == -1)) {
             world.witness().claims(peer, packet.zxid(), -1, "ACKEPOCH");
             world.witness().promises(peer, offeredEpoch, "ACKEPOCH");
         } else if (packet.type() == PacketType.LEADER_INFO) {
@@ -629,6 +639,9 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void saveSnapshot(long link, long zxid) {
+        if (restoresSnapshot) {
+            world.witness().restarts(zxid, peer.ensemble());
+        }
         if (link == OWN_TREE) {
             received.put(link, snapshotOfTree());
         }

@@ -233,8 +233,8 @@ final class SimStorage {
         cutsAhead = 0;
     }
 
-    EpochFiles.Epochs loadEpochs(long lastZxid) {
-        EpochFiles.Epochs epochs = keeper.loadEpochs(lastZxid);
+    EpochFiles.Epochs loadEpochs(RecoveredState state) {
+        EpochFiles.Epochs epochs = keeper.loadEpochs(state);
         if (epochs.accepted() < acceptedEpoch || epochs.current() < currentEpoch) {
             throw new Broken("S7", peer + " finds " + epochs + " after it had " + acceptedEpoch + ", " + currentEpoch);
         }
@@ -478,6 +478,7 @@ final class SimStorage {
             savesOwnTree = ofOwnTree;
             keeper.replace(tree, ReceivedSnapshot.NO_DRAFT, () -> {}, zxid, () -> cutsAhead--);
             savesOwnTree = false;
+            world.witness().replacesOnDisk(peer, durable, snapshot.node());
             durable = snapshot.node();
             if (zxid == 0) {
                 peer.hasDataAgain();
@@ -512,7 +513,7 @@ final class SimStorage {
         });
     }
 
-    private RecoveryOptions reloadOptions() {
+    RecoveryOptions reloadOptions() {
         return new RecoveryOptions(
                 false,
                 true,

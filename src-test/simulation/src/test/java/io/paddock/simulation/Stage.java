@@ -31,7 +31,7 @@ final class Stage {
         simulation = new Simulation(7, voters, observers, options, Trace.Told.THE_END);
     }
 
-    private Stage(Simulation simulation) {
+    Stage(Simulation simulation) {
         this.simulation = simulation;
     }
 

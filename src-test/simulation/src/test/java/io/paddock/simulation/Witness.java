@@ -80,6 +80,9 @@ final class Witness {
 
     private long established;
 
+    /** The start of the history that an operator has put in the place of the old one; the root if none has. Old servers may go their own way. */
+    private GhostNode origin = root;
+
     Witness(Ensemble ensemble, boolean membersChange, TreeMap<Long, Party> parties) {
         this.quorums = ensemble;
         this.membersChange = membersChange;
@@ -102,6 +105,35 @@ final class Witness {
     /** A transaction changes the members, if it is committed. */
     void changes(long zxid, Ensemble members) {
         changes.put(zxid, members);
+    }
+
+    /** An operator starts a new history at that zxid. From now on, only that history has commits. */
+    GhostNode restarts(long zxid, Ensemble members) {
+        if (labels.containsKey(zxid) || byZxid.ceilingKey(zxid) != null) {
+            throw new Broken("S17", "the new history starts at " + Zxid.toHex(zxid) + ", which another has reached");
+        }
+        origin = root.then(zxid, 0, 0);
+        labels.put(zxid, origin);
+        initial.put(Zxid.epoch(zxid), origin);
+        committed = origin;
+        quorums = members;
+        deciding.clear();
+        return origin;
+    }
+
+    /** All disks are lost, and the same backup is restored again. */
+    void returnsToOrigin() {
+        committed = origin;
+    }
+
+    boolean isGivenUp(GhostNode node) {
+        return node.zxid < origin.zxid;
+    }
+
+    void replacesOnDisk(SimPeer peer, GhostNode before, GhostNode after) {
+        if (origin.isPrefixOf(before) && !origin.isPrefixOf(after)) {
+            throw new Broken("S17", peer + " replaces the recovered history with " + after);
+        }
     }
 
     long establishedCount() {
@@ -143,6 +175,10 @@ final class Witness {
     void opens(long sessionId, GhostNode node) {
         List<GhostNode> proposals = sessions.computeIfAbsent(sessionId, id -> new ArrayList<>());
         for (GhostNode other : proposals) {
+            if (isGivenUp(other) && !isGivenUp(node) && other.digest != null) {
+                throw new Broken(
+                        "S17", "session " + Zxid.toHex(sessionId) + " of the old history is opened again by " + node);
+            }
             if (other != node && other.isPrefixOf(node)) {
                 throw new Broken(
                         "S11", "session " + Zxid.toHex(sessionId) + " is opened by " + other + " and by " + node);
@@ -280,6 +316,9 @@ final class Witness {
         }
         established++;
         listsByEpoch.put(role.epoch(), peer.deciders());
+        if (role.epoch() < Zxid.epoch(origin.zxid)) {
+            return;
+        }
         GhostNode before = committedBefore(role.epoch());
         if (!before.isPrefixOf(peer.logged())) {
             throw new Broken(
@@ -318,6 +357,7 @@ final class Witness {
         for (Ensemble other : deciding) {
             boolean inForce = other.isQuorum(sid -> parties.get(sid) instanceof SimPeer peer
                     && !peer.knowsOfChange()
+                    && !isGivenUp(peer.durable())
                     && peer.ensemble().sameMembers(other));
             if (inForce && !other.sameMembers(ours) && !other.sharesQuorumsWith(ours)) {
                 throw new Broken("S9", leader + " leads in " + ours + ", and " + other + " can decide without it");
@@ -329,7 +369,7 @@ final class Witness {
     }
 
     void commit(SimPeer leader, GhostNode node) {
-        if (node.isPrefixOf(committed)) {
+        if (node.isPrefixOf(committed) || isGivenUp(node)) {
             return;
         }
         if (!committed.isPrefixOf(node)) {
@@ -380,7 +420,7 @@ final class Witness {
         for (long sid : membersChange ? parties.keySet() : quorums.voters()) {
             Party candidate = parties.get(sid);
             Quorums deciding = membersChange ? ((SimPeer) candidate).quorums() : quorums;
-            if (candidate.isBlank() || committed.isPrefixOf(candidate.durable())) {
+            if (candidate.isBlank() || isGivenUp(candidate.durable()) || committed.isPrefixOf(candidate.durable())) {
                 continue;
             }
             boolean electable = deciding.isQuorum(other -> mayVoteFor(parties.get(other), candidate));
@@ -398,7 +438,7 @@ final class Witness {
         boolean newerConfiguration = membersChange
                 && ((SimPeer) voter).ensemble().version()
                         > ((SimPeer) candidate).proposed().version();
-        return !voter.isBlank() && !isAhead(voter, candidate) && !newerConfiguration;
+        return !voter.isBlank() && !isGivenUp(voter.durable()) && !isAhead(voter, candidate) && !newerConfiguration;
     }
 
     private static boolean isAhead(Party one, Party other) {
@@ -414,7 +454,7 @@ final class Witness {
         if (commits) {
             commit(peer, shown);
         }
-        if (!shown.isPrefixOf(committed)) {
+        if (!shown.isPrefixOf(committed) && !isGivenUp(shown)) {
             throw new Broken("S5", peer + " serves " + shown + ", committed is " + committed);
         }
         int sessions = tree.sessions().hashCode();

@@ -29,6 +29,7 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -73,6 +74,10 @@ public final class Participation {
 
     private final ForeignHistory foreignHistory;
     private final MasterSearch masters;
+    private final RecoveryFence fence;
+
+    /** Connections whose first packet will tell whether they are for the role, or for the recovered snapshot. */
+    private final Set<Long> unassignedLinks = new TreeSet<>();
 
     private EnsembleRole role = new Looking("start", false);
     private long nowMs;
@@ -106,6 +111,7 @@ public final class Participation {
         this.transitions = transitions;
         this.random = random;
         this.masters = new MasterSearch(self);
+        this.fence = new RecoveryFence(self);
         this.nowMs = nowMs;
         this.lookAtMs = nowMs;
         ZabOptions zab = self.options();
@@ -132,11 +138,23 @@ public final class Participation {
     /** To be called every few ms. */
     void onTick() {
         become(role.onTick(nowMs, world));
-        election.onTick(nowMs, world);
+        election.onTick(nowMs, this::send);
         settle();
     }
 
-    public void onNotification(long from, Notification notification) {
+    /** Whether other servers may fetch a recovered snapshot here. The quorum port must then be open in every role. */
+    public boolean offersSnapshot() {
+        return fence.offersSnapshot();
+    }
+
+    private void send(long to, Notification notification) {
+        world.notify(to, fence.toSend(notification));
+    }
+
+    public void onNotification(long from, Notification sent) {
+        RecoveryFence.Received received = fence.receive(from, sent, role.serves());
+        Notification notification = received.notification();
+        leaveSupersededHistory();
         if (notification.state() == PeerState.LOOKING) {
             HistoryEnd vote = new HistoryEnd(
                     notification.vote().peerEpoch(), notification.vote().zxid());
@@ -144,10 +162,31 @@ public final class Participation {
             role.onVoteHeard(from, notification.vote().leader(), nowMs);
         }
         if (!tryAdopt(from, notification)) {
-            election.onNotification(from, notification, nowMs, world);
+            election.onNotification(from, notification, nowMs, this::send);
             self.configuration().isInForceAs(election.configurationVersion());
         }
         settle();
+        if (received.isOffer() && lookingForLeader && history.blank() && fence.isVoterOfSameList(notification)) {
+            become(Looking.forAppointed(from, "fetching the recovered snapshot from server " + from));
+            settle();
+        }
+    }
+
+    private void leaveSupersededHistory() {
+        if (!history.isSuperseded() || (history.blank() && !history.fresh())) {
+            return;
+        }
+        String why = "the ensemble was recovered in epoch " + history.recoveredEpoch()
+                + ", so this server needs its data. If the member lists differ, run paddock recover --join here";
+        if (role instanceof Leading) {
+            stepDown(why);
+        } else if (role instanceof InSync learner) {
+            world.unlink(learner.link(), why);
+            become(new Looking(why, false));
+        } else if (role instanceof Looking && history.atRest() && !history.hasUnapplied()) {
+            history.forget();
+            become(new Looking(why, true));
+        }
     }
 
     /**
@@ -182,12 +221,16 @@ public final class Participation {
 
     /** Whether the election port of that peer can be connected to, as far as is known. */
     public void onReachable(long sid, boolean reachable) {
-        election.onReachable(sid, reachable, nowMs, world);
+        election.onReachable(sid, reachable, nowMs, this::send);
         settle();
     }
 
     public void onLinked(long link, long dialled) {
-        step(current -> current.onLinked(link, dialled, nowMs, world));
+        if (dialled == EnsembleRole.INBOUND && fence.offersSnapshot()) {
+            unassignedLinks.add(link);
+        } else {
+            step(current -> current.onLinked(link, dialled, nowMs, world));
+        }
     }
 
     public void onDialFailed() {
@@ -195,12 +238,19 @@ public final class Participation {
     }
 
     public void onUnlinked(long link, String why) {
+        unassignedLinks.remove(link);
         step(current -> current.onUnlinked(link, why, nowMs, world));
     }
 
     void onPacket(long link, QuorumPacket packet) {
         step(current -> {
             try {
+                if (!unassignedLinks.isEmpty()
+                        && unassignedLinks.remove(link)
+                        && !fence.trySendSnapshot(link, packet, world)) {
+                    return current.onLinked(link, EnsembleRole.INBOUND, nowMs, world)
+                            .onPacket(link, packet, nowMs, world);
+                }
                 return current.onPacket(link, packet, nowMs, world);
             } catch (ProtocolViolation | MalformedRecord e) {
                 world.unlink(link, e.getMessage());
@@ -321,10 +371,13 @@ public final class Participation {
             become(new Looking("starting a new ensemble: no other voter has data either" + without, false));
         } else if (outcome != null && needsLog()) {
             become(new Looking("this server becomes a voter and writes a snapshot first", false));
+        } else if (outcome != null && hasElectedOldHistory()) {
+            become(new Looking("the elected server has a history from before the recovery", true));
         } else if (outcome instanceof ElectionOutcome.Elected elected) {
             lookingForLeader = false;
             onElected(elected.leader(), elected.byOracle());
         }
+        leaveSupersededHistory();
         if (role instanceof Looking && alone) {
             become(Leading.alone(self, nowMs));
         } else if (role instanceof Looking && needsLog()) {
@@ -334,7 +387,7 @@ public final class Participation {
         } else if (role instanceof Looking looking && !lookingForLeader && nowMs >= lookAtMs && history.atRest()) {
             lookingForLeader = true;
             if (looking.appointed() == Looking.NOBODY) {
-                election.start(candidacy(), nowMs, world);
+                election.start(candidacy(), nowMs, this::send);
             } else {
                 election.appoint(looking.appointed(), candidacy());
             }
@@ -355,6 +408,11 @@ public final class Participation {
     /** An observer without a log has become a participant: all of its history has to be on disk before it says a word (hazard H15). */
     private boolean needsLog() {
         return history.skipsLog() && self.voter();
+    }
+
+    /** An observer takes any vote. Its first packet would tell that leader the recovered epoch (hazard H52). */
+    private boolean hasElectedOldHistory() {
+        return !history.isSuperseded() && fence.isOld(election.vote().peerEpoch());
     }
 
     private void onElected(long leader, boolean byOracle) {
@@ -440,7 +498,7 @@ public final class Participation {
             }
             if (looking.silent() != Looking.NOBODY) {
                 silentLeader = last.serves() ? Looking.NOBODY : looking.silent();
-                election.onReachable(looking.silent(), false, nowMs, world); // Its vote is not waited for.
+                election.onReachable(looking.silent(), false, nowMs, this::send); // Its vote is not waited for.
             }
         } else if (next.serves()) {
             failures = 0;

@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.StepTime;
@@ -25,13 +26,16 @@ import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Synchronizing;
+import io.paddock.server.zab.history.EpochMargin;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.InvariantViolation;
 import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.OwnCapacity;
 import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -87,6 +91,11 @@ public final class Replica {
         this.history = self.history();
         // The current epoch stays 0 until the first synchronization is complete.
         this.ensembleTree = history.end() > 0 && history.currentEpoch() > 0;
+        history.recoveredEpoch(standalone ? 0 : RecoveryMark.recoveredEpoch(tree));
+        if (RecoveryMark.isJustRestored(tree)) {
+            long ageMs = beginning.wallMs() - RecoveryMark.knownUntilMs(tree);
+            history.firstEpoch(Zxid.epoch(tree.lastZxid()) + EpochMargin.forAge(ageMs));
+        }
         this.capacity = self.capacity();
         this.uncommittedBytesMax = prepareOptions.space().uncommittedBytes();
         capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
@@ -308,6 +317,10 @@ public final class Replica {
     /** The snapshot that this server received is on disk. */
     public void onSnapshotSaved(long zxid, Tree received) {
         requireNoHeldClients();
+        if (history.isSuperseded()) {
+            clients.locals().endAll();
+        }
+        history.recoveredEpoch(RecoveryMark.recoveredEpoch(received));
         state.adoptTree(received);
         if (role().leadership() == null) {
             // A snapshot from ZooKeeper may already show later transactions.
@@ -338,9 +351,32 @@ public final class Replica {
         applyNow();
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
-        given.lastZxid(history.startOfEpochAfter(given.lastZxid()));
+        prepareRestore(given);
+        history.recoveredEpoch(RecoveryMark.recoveredEpoch(given));
         world.runExclusive(() -> state.adoptTree(given));
         history.restore(given.lastZxid(), world);
+    }
+
+    /**
+     * Gives an operator's snapshot a zxid above those of this server, and of the server that took it. Its sessions continue, as in ZooKeeper, unless this
+     * server has seen them end: another client may have had their locks since.
+     */
+    public void prepareRestore(Tree given) {
+        if (tree().lastZxid() >= given.lastZxid()) {
+            given.endSessions(id -> !tree().sessions().containsKey(id));
+        }
+        long known = Math.max(history.acceptedEpoch(), Zxid.epoch(Math.max(history.end(), given.lastZxid())));
+        long ageMs = given.newestTimeMs() == 0 ? 0 : time.wallMs() - given.newestTimeMs();
+        given.lastZxid(Zxid.of(EpochMargin.above(known, ageMs), 0));
+        if (RecoveryMark.recoveredEpoch(given) < history.recoveredEpoch()) {
+            RecoveryMark.markRecovered(given);
+        }
+    }
+
+    public HistoryReport historyReport() {
+        long highest = Math.max(history.acceptedEpoch(), history.recoveredEpoch());
+        return new HistoryReport(
+                new HistoryEnd(history.currentEpoch(), history.end()), highest, history.recoveredEpoch());
     }
 
     /**

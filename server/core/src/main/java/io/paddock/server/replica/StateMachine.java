@@ -4,6 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.stream.AppliedStream;
@@ -124,6 +125,7 @@ final class StateMachine {
 
     private void use(Tree newTree) {
         tree = newTree;
+        newestTimeMs = Math.max(newestTimeMs, RecoveryMark.knownUntilMs(newTree));
         apply = new Apply(newTree, stream.changes());
         stream.restart(newTree.lastZxid());
         check.onRestored(newTree);

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -199,6 +200,11 @@ public final class Tree extends TreeView {
         }
     }
 
+    /** Gives a znode that no digest covers a czxid above those of its siblings. */
+    public void makeNewest(int n, long czxid) {
+        writer.makeNewest(n, czxid);
+    }
+
     // Loading.
 
     /**
@@ -271,6 +277,18 @@ public final class Tree extends TreeView {
     /** Forgets a session. Its ephemerals stay: the caller deletes them. */
     public void removeSession(long id) {
         sessions.remove(id);
+    }
+
+    /** Removes these sessions and their ephemeral znodes without a transaction. Returns the number of znodes. */
+    public int endSessions(LongPredicate ended) {
+        int before = size();
+        for (long owner : ephemeralOwners()) {
+            if (ended.test(owner)) {
+                ephemeralsOf(owner).forEach(path -> delete(find(path), lastZxid));
+            }
+        }
+        sessions.keySet().removeIf(ended::test);
+        return before - size();
     }
 
     /** Id to timeout in ms, in order of creation: an unmodifiable view. */

@@ -179,6 +179,13 @@ final class TreeWriter {
                 Znode.owner(packed));
     }
 
+    void makeNewest(int n, long czxid) {
+        znode.unpack(znodes.packed(n));
+        znode.czxid = czxid;
+        znodes.replace(n, znode.pack());
+        znodes.moveToEnd(n);
+    }
+
     void setAcl(int n, List<Acl> acl, int aversion) {
         znode.unpack(znodes.packed(n));
         int oldId = znode.aclId;

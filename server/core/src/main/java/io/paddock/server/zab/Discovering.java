@@ -160,11 +160,17 @@ public final class Discovering implements EnsembleRole {
         if (packet.type() != PacketType.LEADER_INFO || epoch != -1) {
             throw ProtocolViolation.unexpected(packet, "in discovery");
         }
+        if (self.history().isSuperseded() && !self.history().blank()) {
+            return giveUp("the ensemble was recovered without this server", effects);
+        }
         long offered = Zxid.epoch(packet.zxid());
         long accepted = self.history().acceptedEpoch();
         if (offered < (counts() ? accepted : self.history().currentEpoch())) {
             effects.unlink(link, "its epoch " + offered + " is older than the accepted " + accepted);
             return new Looking(master + " has the old epoch " + offered, true);
+        }
+        if (offered < self.history().recoveredEpoch()) {
+            return giveUp(master + " has a history from before the recovery", effects);
         }
         boolean leaps = offered - accepted > Learners.EPOCH_LEAP_MAX;
         if (counts() && leaps) { // What is promised once is never taken back.
@@ -180,7 +186,8 @@ public final class Discovering implements EnsembleRole {
         if (leaps) {
             promiseCounts = false;
         }
-        if (offered <= accepted || leaps) {
+        // After a crash, a recovered epoch beside old data would let the old history overtake it (hazard H52).
+        if (offered <= accepted || leaps || self.history().isSuperseded()) {
             return promise(nowMs, effects);
         }
         self.history().persistEpochs(offered, self.history().currentEpoch(), effects);

@@ -175,6 +175,7 @@ public final class Establishing implements EnsembleRole {
             return;
         }
         long highest = Math.max(history.acceptedEpoch(), highestAccepted);
+        highest = Math.max(highest, history.firstEpoch() - 1);
         epoch = self.oracle().epochAfter(highest, self.configuration().current());
         learners.announce(self.options().keepConnections() ? history.leadershipIn(epoch) : null);
         promises.onEpochChosen(learners);

@@ -92,7 +92,7 @@ public final class Leading implements EnsembleRole {
 
     /** Returns the role of a standalone server. It continues in the epoch of its history, because ZooKeeper's files of such a server do. */
     public static Leading alone(Self self, long nowMs) {
-        long end = self.history().end();
+        long end = Math.max(self.history().end(), Zxid.of(self.history().firstEpoch(), 0));
         return new Leading(self, Zxid.epoch(end), end, new Learners(self), nowMs);
     }
 

@@ -22,7 +22,7 @@ public record Looking(String why, boolean failed, long silent, long appointed) i
     }
 
     /** Everybody has heard the same, and goes there at once. */
-    static Looking forAppointed(long leader, String why) {
+    public static Looking forAppointed(long leader, String why) {
         return new Looking(why, false, NOBODY, leader);
     }
 

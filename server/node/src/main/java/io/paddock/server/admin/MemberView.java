@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.metrics.LearnerView;
+import io.paddock.server.zab.history.HistoryReport;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,11 @@ public interface MemberView {
 
     /** Returns the state of the ensemble, or null if this server has no leader or is too busy to respond. */
     default EnsembleView ensemble() {
+        return null;
+    }
+
+    /** Returns null if this server is too busy to respond. */
+    default HistoryReport history() {
         return null;
     }
 

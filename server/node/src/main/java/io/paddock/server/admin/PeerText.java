@@ -4,6 +4,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.history.HistoryReport;
 
 /** The word {@code peer}, which is ours: where the ensemble stands, as this member sees it. */
 final class PeerText {
@@ -35,6 +36,7 @@ final class PeerText {
         StringBuilder text = new StringBuilder();
         Ensemble members = config.ensemble() == null ? null : member.members();
         if (members != null) {
+            text.append(history(member.history()));
             text.append("Id: ").append(config.serverId()).append('\n');
             EnsembleText.write(members).lines().forEach(line -> text.append("Membership: " + line + "\n"));
             Long lagMs = member.observerLagMs();
@@ -44,6 +46,15 @@ final class PeerText {
             text.append("Command path: ").append(config.admin().commandUrl()).append('\n');
         }
         return text.toString();
+    }
+
+    /** What {@code paddock recover} compares. The report may be null. */
+    private static String history(HistoryReport report) {
+        return report == null
+                ? ""
+                : "Current epoch: " + report.end().epoch() + "\nLast logged zxid: 0x"
+                        + Long.toHexString(report.end().zxid()) + "\nHighest epoch: " + report.highestEpoch()
+                        + "\nRecovered epoch: " + report.recoveredEpoch() + "\n";
     }
 
     private static String line(EnsembleView.Member member) {

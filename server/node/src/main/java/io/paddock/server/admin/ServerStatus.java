@@ -5,6 +5,8 @@ import io.paddock.server.admin.EnsembleView.Progress;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.space.SizeText;
+import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.wire.HistoryEnd;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -164,6 +166,27 @@ public record ServerStatus(String srvr, String peer) {
 
     public long id() {
         return number("(?:Id: |serverId=)", peer);
+    }
+
+    /** Returns null for a standalone server, ZooKeeper, and Paddock up to 1.0.0. */
+    public HistoryReport history() {
+        String hex = find("Last logged zxid: 0x([0-9a-f]{1,16})", peer);
+        return hex == null
+                ? null
+                : new HistoryReport(
+                        new HistoryEnd(number("Current epoch: ", peer), Long.parseUnsignedLong(hex, 16)),
+                        number("Highest epoch: ", peer),
+                        number("Recovered epoch: ", peer));
+    }
+
+    /** Whether the server leads an ensemble, or is in sync with a leader. */
+    public boolean hasLeader() {
+        return mode() == Mode.LEADER || mode() == Mode.FOLLOWER || mode() == Mode.OBSERVER;
+    }
+
+    /** Returns the epoch of the last {@code paddock recover} that the server knows, or 0. */
+    public long recoveredEpoch() {
+        return Math.max(0, number("Recovered epoch: ", peer));
     }
 
     public PeerFacts facts() {

@@ -178,7 +178,8 @@ public final class BackupActions {
         }
         Rebuilding rebuilt = rebuild(backup, moment);
         long zxid = rebuilt.tree().lastZxid();
-        int ephemerals = rebuilt.endSessions();
+        int ephemerals = HistoryReplacement.endSessions(rebuilt.tree());
+        long knownUntilMs = backup.manifest().last().timeMs();
         PrivateFiles.createDirectories(target.snapshots());
         PrivateFiles.createDirectories(target.logs());
         target.prepare(true);
@@ -188,8 +189,9 @@ public final class BackupActions {
             assert lock != null;
             HistoryReplacement replacement = new HistoryReplacement(FileDisk.ownerOnly(), target);
             epoch = chooseEpoch(
-                    call, replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder).newestEpoch()));
-            former = replacement.replaceBy(rebuilt.tree(), epoch);
+                    call,
+                    replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder).newestEpoch(), knownUntilMs));
+            former = replacement.replaceBy(rebuilt.tree(), epoch, knownUntilMs);
             giveToDirectoryOwner(
                     SnapshotFile.list(new FileDisk(), target.snapshots()).get(0).path());
             former.forEach(this::giveToDirectoryOwner);

@@ -12,7 +12,6 @@ import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * Makes the tree of a moment out of a backup: the snapshot, and the transactions behind it up to that moment.
@@ -66,23 +65,5 @@ record Rebuilding(Tree tree, long timeMs, Boolean digestFits) {
         }
         tree.restored();
         return new Rebuilding(tree, timeMs, fits);
-    }
-
-    /**
-     * Ends all sessions. Their clients have gone on since: one that was let back in would believe in an ephemeral that it made
-     * after this moment and that is no more, a lock perhaps. So each learns that its session has expired, and begins anew.
-     *
-     * @return how many ephemerals went with them
-     */
-    int endSessions() {
-        int removed = 0;
-        for (long owner : tree.ephemeralOwners()) {
-            for (Path path : tree.ephemeralsOf(owner)) {
-                tree.delete(tree.find(path), tree.lastZxid());
-                removed++;
-            }
-        }
-        List.copyOf(tree.sessions().keySet()).forEach(tree::removeSession);
-        return removed;
     }
 }

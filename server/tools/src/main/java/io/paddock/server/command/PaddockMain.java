@@ -11,6 +11,7 @@ import io.paddock.server.command.local.InitCommand;
 import io.paddock.server.command.local.PurgeCommand;
 import io.paddock.server.command.member.MaintenanceCommand;
 import io.paddock.server.command.member.MemberCommand;
+import io.paddock.server.command.recover.RecoverCommand;
 import io.paddock.server.command.scripts.ScriptCommands;
 import io.paddock.server.command.session.SessionCommand;
 import io.paddock.server.command.session.SessionsCommand;
@@ -48,6 +49,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             HistoryCommand.class,
             RestoreSubtreeCommand.class,
             InspectCommand.class,
+            RecoverCommand.class,
             MaintenanceCommand.Drain.class,
             MaintenanceCommand.Undrain.class,
             MaintenanceCommand.Transfer.class,

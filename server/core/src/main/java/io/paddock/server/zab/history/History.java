@@ -76,6 +76,12 @@ public final class History {
 
     private long acceptedAsked;
     private long currentAsked;
+
+    /** The epoch of the newest recovery that this server's tree descends from, or that it has heard of; 0 without one. */
+    private long recoveredEpoch;
+
+    /** The lowest epoch in which this server may lead; 0 unless it has started with a tree that was just restored. */
+    private long firstEpoch;
     /** Of the current epoch. Null if that leader wrote no session markers, and if it is unknown, as after a restart. */
     private Leadership leadership;
 
@@ -127,6 +133,27 @@ public final class History {
 
     public long committed() {
         return committed;
+    }
+
+    public long recoveredEpoch() {
+        return recoveredEpoch;
+    }
+
+    public void recoveredEpoch(long epoch) {
+        recoveredEpoch = epoch;
+    }
+
+    /** Whether a recovery has replaced the history that this server has on disk (hazard H52). */
+    public boolean isSuperseded() {
+        return acceptedEpoch < recoveredEpoch;
+    }
+
+    public long firstEpoch() {
+        return firstEpoch;
+    }
+
+    public void firstEpoch(long epoch) {
+        firstEpoch = epoch;
     }
 
     /** Whether data may be missing that this peer once acknowledged. */
@@ -331,12 +358,7 @@ public final class History {
         replace(EnsembleEffects.NOTHING, 0, effects);
     }
 
-    /** The first zxid of an epoch that is later than that zxid and than every epoch that this peer has accepted. */
-    public long startOfEpochAfter(long zxid) {
-        return Zxid.of(Math.max(acceptedAsked, Zxid.epoch(zxid)) + 1, 0);
-    }
-
-    /** The replica's tree replaces the history. Its zxid comes from {@link #startOfEpochAfter}. */
+    /** The replica's tree replaces the history. Its zxid is the start of a new epoch. */
     public void restore(long zxid, EnsembleEffects effects) {
         replace(EnsembleEffects.OWN_TREE, zxid, effects);
         persistEpochs(Zxid.epoch(zxid), Zxid.epoch(zxid), effects);
@@ -401,6 +423,13 @@ public final class History {
     public void onTruncateRefused() {
         asked--;
         rewrites--;
+        forget();
+    }
+
+    /** This server continues as one without data, until a snapshot replaces its files. */
+    public void forget() {
+        fresh = false;
+        skipsLog = false;
         end = -1;
         durable = -1;
         committed = -1;

@@ -221,6 +221,11 @@ public final class Learners {
                     "server " + info.sid() + " claims epoch " + accepted + ", and this server knows of "
                             + self.history().acceptedEpoch() + ": the difference is implausibly large");
         }
+        if (accepted > 0 && accepted < self.history().recoveredEpoch() && info.applied() != -1) {
+            throw new ProtocolViolation("server " + info.sid() + " has data from before the recovery in epoch "
+                    + self.history().recoveredEpoch()
+                    + ". If it runs ZooKeeper or an earlier release, upgrade it or empty its data directory");
+        }
         for (Learner other : List.copyOf(byLink.values())) {
             if (other.sid() == info.sid() && other != learner) {
                 String another = "server " + info.sid()

@@ -70,14 +70,16 @@ public final class MemberFiles {
     }
 
     /**
-     * These are in force, and a restart begins with them.
+     * These are in force, and a restart begins with them. Members without a version go into {@code zoo.cfg} itself.
      *
      * @param before those until now
      */
     public void activate(Ensemble members, Ensemble before) throws IOException {
         keys = null;
         Path dynamic = beside(".dynamic." + Long.toHexString(members.version()));
-        DurableFiles.replace(dynamic, members(members).getBytes(StandardCharsets.UTF_8));
+        if (members.version() != 0) {
+            DurableFiles.replace(dynamic, members(members).getBytes(StandardCharsets.UTF_8));
+        }
         String text = TextFile.read(file, StandardCharsets.ISO_8859_1);
         if (!Files.exists(beside(".bak"))) {
             DurableFiles.copy(file, beside(".bak"));
@@ -87,9 +89,13 @@ public final class MemberFiles {
         // The new line may name a host that this server cannot bind, such as a service address.
         boolean losesWildcard = former != null && former.hasWildcard() && self != null && !self.hasWildcard();
         String listenOnAll = Keys.QUORUM_LISTEN_ON_ALL.name();
+        boolean hasOneVoter = members.voters().size() == 1;
+        String standalone = Keys.STANDALONE_ENABLED.name();
         Set<String> kept = new HashSet<>();
         String rest = PropertyLines.without(text, key -> {
-            boolean replaced = isReplaced(key, self) || (losesWildcard && key.equals(listenOnAll));
+            boolean replaced = isReplaced(key, self)
+                    || (losesWildcard && key.equals(listenOnAll))
+                    || (hasOneVoter && key.equals(standalone));
             if (!replaced) {
                 kept.add(key);
             }
@@ -99,7 +105,8 @@ public final class MemberFiles {
         String all = rest + (rest.isEmpty() || rest.endsWith("\n") ? "" : "\n")
                 + (self == null ? clients(former, kept) : "")
                 + (losesWildcard ? listenOnAll + "=true\n" : "")
-                + Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path + "\n";
+                + (hasOneVoter ? standalone + "=false\n" : "")
+                + (members.version() == 0 ? members(members) : Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path) + "\n";
         DurableFiles.replace(file, TextFile.forProperties(all).getBytes(StandardCharsets.ISO_8859_1));
         keys = kept;
     }

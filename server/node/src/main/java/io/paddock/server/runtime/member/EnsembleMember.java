@@ -52,7 +52,7 @@ final class EnsembleMember implements RunMode {
         this.memory = new MemberMemory(config.ensemble());
         this.restoration = new SoleMemberRestoration(parts, memory::current);
         Self self = MemberParts.self(
-                config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered.lastZxid()));
+                config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));
         FastElection election = MemberParts.election(config, self.oracle());
         RoleLog roleLog = new RoleLog(sid, election, parts.database().quarantineFolders(), System.nanoTime());
         RoleTimes times = new RoleTimes(replicaThread.counters(), System.nanoTime());
@@ -102,6 +102,9 @@ final class EnsembleMember implements RunMode {
         replicaThread.prepare();
         network.port().receiveBy(storage.snapshotIntake());
         network.port().start();
+        if (replica.participation().offersSnapshot()) {
+            network.port().listen(true);
+        }
         LOG.info(
                 "Member {} of the ensemble {}, last zxid {}: looking for a leader",
                 sid,

@@ -13,6 +13,7 @@ import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.leader.Followership;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -88,6 +89,11 @@ final class MemberQueries implements MemberView {
     @Override
     public EnsembleView ensemble() {
         return ask(this::viewOf, null);
+    }
+
+    @Override
+    public HistoryReport history() {
+        return ask(role -> replicaThread.replica().historyReport(), null);
     }
 
     private EnsembleView viewOf(EnsembleRole role) {

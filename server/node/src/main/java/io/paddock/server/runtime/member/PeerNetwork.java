@@ -92,7 +92,9 @@ final class PeerNetwork implements PeerEvents {
 
     /** Opens or closes the ports on which this server accepts followers and observers. */
     void onTransition(EnsembleRole from, EnsembleRole to) {
-        port.listen(to instanceof Establishing || to instanceof Leading);
+        port.listen(to instanceof Establishing
+                || to instanceof Leading
+                || replica().participation().offersSnapshot());
         if (to instanceof Following && observers().hasMasters()) {
             port.listenForObservers(observers().masterPort());
         } else if (from instanceof Following && to instanceof Looking) {

@@ -43,8 +43,7 @@ final class StandaloneRestoration extends Restoration {
             return;
         }
         long zxid = given.lastZxid();
-        // Clients have seen zxids of both histories, and come back only to a server that is not behind them.
-        given.lastZxid(Math.max(zxid, former.tree().lastZxid()) + 1);
+        former.prepareRestore(given);
         parts.database().changes().begin();
         try {
             replicaThread.driver().flushAppends();

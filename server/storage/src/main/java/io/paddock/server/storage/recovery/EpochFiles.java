@@ -47,8 +47,13 @@ public final class EpochFiles {
      * @throws IOException also if a file holds no number
      */
     public Epochs load(long lastZxid) throws IOException {
+        return load(lastZxid, 0);
+    }
+
+    /** The same for a history that contains the recovery of that epoch. A crash may have left the old files beside its snapshot. */
+    public Epochs load(long lastZxid, long recoveredEpoch) throws IOException {
         long historyEpoch = Math.max(0, Zxid.epoch(lastZxid));
-        long readCurrent = read(CURRENT, historyEpoch);
+        long readCurrent = Math.max(read(CURRENT, historyEpoch), recoveredEpoch);
         if (historyEpoch > readCurrent && disk.exists(directory.resolve(CURRENT + UNFINISHED))) {
             // Servers of release 3.9 may have acknowledged it although the renaming did not reach the disk.
             readCurrent = Math.max(readCurrent, read(CURRENT + UNFINISHED, historyEpoch));

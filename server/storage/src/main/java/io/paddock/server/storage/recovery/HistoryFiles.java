@@ -104,9 +104,7 @@ public final class HistoryFiles {
      * @param moved called now and then while the snapshot is written
      */
     public void replace(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved) throws IOException {
-        SnapshotWriter writer = new SnapshotWriter(disk, snapDirectory, options);
-        Path adopted = draft == null ? null : writer.tryAdopt(draft, received.zxid());
-        Path now = adopted == null ? writer.write(received, moved) : adopted;
+        Path now = write(received, draft, options, moved);
         List<Path> newer = new ArrayList<>();
         for (SnapshotFile snapshot : SnapshotFile.list(disk, snapDirectory)) {
             if (snapshot.zxid() >= received.zxid() && !snapshot.path().equals(now)) {
@@ -123,6 +121,26 @@ public final class HistoryFiles {
         }
         clear(logDirectory, logs, keep);
         ForcedMark.remove(disk, logDirectory);
+    }
+
+    /** Like {@link #replace}, for a history that a recovery has given up. It may have the only copy of acknowledged writes, so no purge removes it. */
+    public void supersede(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved)
+            throws IOException {
+        List<Path> folders = new HistoryReplacement(disk, new DataDirs(snapDirectory, logDirectory))
+                .setAside(
+                        write(received, draft, options, moved),
+                        name -> SnapshotFile.isNamed(name) || LogFile.isNamed(name));
+        if (!folders.isEmpty()) {
+            LOG.warn(
+                    "This server has joined a recovered ensemble. Its previous data, which may have lost writes, is in {}",
+                    folders);
+        }
+    }
+
+    private Path write(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved) throws IOException {
+        SnapshotWriter writer = new SnapshotWriter(disk, snapDirectory, options);
+        Path adopted = draft == null ? null : writer.tryAdopt(draft, received.zxid());
+        return adopted == null ? writer.write(received, moved) : adopted;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.FileName;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Puts an earlier state in the place of all that a server holds, so that nobody can go on with what was there.
@@ -33,7 +35,7 @@ import java.util.List;
  */
 public final class HistoryReplacement {
 
-    /** Far more elections than the members of one ensemble are apart. */
+    /** Far more elections than the members of one ensemble are apart. A restore skips at least half as many. */
     private static final long EPOCHS = 256;
 
     /** Begins the names of folders with files that were replaced. Nobody empties them. */
@@ -60,7 +62,7 @@ public final class HistoryReplacement {
      *
      * @param epochInBackups the newest epoch that the backups show, which a new machine's directory does not
      */
-    public Epochs epochsFor(Tree tree, long epochInBackups) throws IOException {
+    public Epochs epochsFor(Tree tree, long epochInBackups, long knownUntilMs) throws IOException {
         long used = Math.max(Math.max(Zxid.epoch(tree.lastZxid()), epochInBackups), newestEpochOf("log"));
         used = Math.max(used, new EpochFiles(disk, directories.snapshots()).newest());
         long newest = Math.max(used, newestEpochOf("snapshot"));
@@ -69,15 +71,24 @@ public final class HistoryReplacement {
                 newest > used && !snapshots.isEmpty() && snapshots.get(0).zxid() == Zxid.of(newest, 0);
         // Only the same tree may keep the zxid. Another server may have continued from it, and would send this one a
         // DIFF.
-        if (unused && holds(snapshots.get(0), tree)) {
+        if (unused && holds(snapshots.get(0), tree, knownUntilMs)) {
             return new Epochs(newest, newest, false);
         }
-        return new Epochs(newest + 1, (newest / EPOCHS + 1) * EPOCHS, unused);
+        return new Epochs(newest + 1, ((newest + EPOCHS / 2) / EPOCHS + 1) * EPOCHS, unused);
     }
 
-    private boolean holds(SnapshotFile snapshot, Tree tree) throws IOException {
+    /**
+     * Ends all sessions, and returns how many ephemeral znodes went with them. A client that resumed its session could believe in a lock that it took
+     * later, or that has passed to another client.
+     */
+    public static int endSessions(Tree tree) {
+        return tree.endSessions(id -> true);
+    }
+
+    private boolean holds(SnapshotFile snapshot, Tree tree, long knownUntilMs) throws IOException {
         long zxid = tree.lastZxid();
         tree.lastZxid(snapshot.zxid());
+        RecoveryMark.markRestored(tree, knownUntilMs);
         try (TreeCapture capture = tree.capture();
                 DiskFile file = disk.read(snapshot.path())) {
             FileComparison comparison = new FileComparison(file);
@@ -92,19 +103,25 @@ public final class HistoryReplacement {
      * Replaces everything by this tree, whose last zxid becomes that of the new beginning.
      *
      * @param epoch at least the lowest of {@link #epochsFor}
+     * @param knownUntilMs the time of the newest known transaction, the same on all servers. The first leader skips more epochs the older it is
      * @return the folders that hold the former files
      */
-    public List<Path> replaceBy(Tree tree, long epoch) throws IOException {
+    public List<Path> replaceBy(Tree tree, long epoch, long knownUntilMs) throws IOException {
         tree.lastZxid(Zxid.of(epoch, 0));
+        RecoveryMark.markRestored(tree, knownUntilMs);
         Path snapshot;
         try (TreeCapture capture = tree.capture()) {
             snapshot = new SnapshotWriter(disk, directories.snapshots(), SnapshotOptions.DEFAULTS).write(capture);
         }
+        return setAside(snapshot, HistoryReplacement::belongsToHistory);
+    }
+
+    /** Moves the files with these names, except that snapshot, into new folders. */
+    List<Path> setAside(Path snapshot, Predicate<String> names) throws IOException {
         List<Path> folders = new ArrayList<>();
         for (Path directory : new LinkedHashSet<>(List.of(directories.snapshots(), directories.logs()))) {
             List<String> former = disk.list(directory).stream()
-                    .filter(name ->
-                            belongsToHistory(name) && !directory.resolve(name).equals(snapshot))
+                    .filter(name -> names.test(name) && !directory.resolve(name).equals(snapshot))
                     .toList();
             if (!former.isEmpty()) {
                 folders.add(Quarantine.moveToNewFolder(disk, directory, former, FOLDER));

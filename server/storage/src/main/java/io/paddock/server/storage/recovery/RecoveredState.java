@@ -2,6 +2,7 @@ package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
@@ -42,7 +43,9 @@ public record RecoveredState(
 
     /** Wall clock of the newest transaction, as far as snapshot and log tell; 0 without one. */
     public long newestTimeMs() {
-        long replayedMs = tail.isEmpty() ? 0 : header(tail.size() - 1).timeMs();
+        long replayedMs = tail.isEmpty()
+                ? RecoveryMark.knownUntilMs(tree)
+                : header(tail.size() - 1).timeMs();
         return Math.max(replayedMs, tree.newestTimeMs());
     }
 

@@ -1,6 +1,8 @@
 package io.paddock.server.storage.transfer;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.LogTask;
@@ -9,6 +11,7 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryFiles;
 import io.paddock.server.storage.recovery.Quarantine;
+import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
@@ -69,6 +72,9 @@ public final class HistoryKeeper {
     /** Whether the leader's snapshot is on disk, so that the marker goes with the next epochs. */
     private boolean restored;
 
+    /** Of the tree on disk. */
+    private long recoveredEpoch;
+
     /**
      * Creates the keeper.
      *
@@ -107,12 +113,14 @@ public final class HistoryKeeper {
     }
 
     /** Before the log thread starts. */
-    public EpochFiles.Epochs loadEpochs(long lastZxid) {
+    public EpochFiles.Epochs loadEpochs(RecoveredState state) {
+        long lastZxid = state.lastZxid();
+        recoveredEpoch = RecoveryMark.recoveredEpoch(state.tree());
         try {
             quarantined = quarantine.reason() != null;
             withoutData = !quarantined && lastZxid == -1;
             beforeSmallFile.run();
-            return epochs.load(lastZxid);
+            return epochs.load(lastZxid, recoveredEpoch);
         } catch (IOException e) {
             throw new StorageFailure(
                     "Cannot read or write the epoch files: " + e.getMessage()
@@ -217,9 +225,10 @@ public final class HistoryKeeper {
      */
     public void replace(Tree received, Supplier<Path> draft, Runnable moved, long zxid, Runnable answer) {
         TreeCapture capture = received.capture();
+        long itsRecovery = RecoveryMark.recoveredEpoch(received);
         logThread.accept(log -> {
             log.close();
-            replace(capture, draft, moved, zxid);
+            replace(capture, itsRecovery, draft, moved, zxid);
             answer.run();
             return logs.apply(zxid);
         });
@@ -233,14 +242,22 @@ public final class HistoryKeeper {
             synchronized (lock) { // A snapshot that is being written still has the former tree.
                 tree = spool.load(moved);
             }
-            replace(tree.capture(), ReceivedSnapshot.NO_DRAFT, moved, zxid);
+            replace(tree.capture(), RecoveryMark.recoveredEpoch(tree), ReceivedSnapshot.NO_DRAFT, moved, zxid);
             answer.accept(tree);
             return logs.apply(zxid);
         });
     }
 
     /** Closes the capture. */
-    private void replace(TreeCapture capture, Supplier<Path> draft, Runnable moved, long zxid) throws IOException {
+    private void replace(TreeCapture capture, long itsRecovery, Supplier<Path> draft, Runnable moved, long zxid)
+            throws IOException {
+        if (itsRecovery < recoveredEpoch) {
+            capture.close();
+            throw new StorageFailure(
+                    "The leader's data does not descend from the recovery in epoch " + recoveredEpoch
+                            + ", so this server exits and keeps its own.\n  Stop the servers with the unwanted data, and empty their data directories.",
+                    null);
+        }
         if (withoutData && zxid != 0) {
             // What is there if the power fails now is no proof of what was there before.
             quarantine.declare("it started without data, and its first sync from the leader did not finish");
@@ -251,8 +268,16 @@ public final class HistoryKeeper {
         moved.run();
         try (capture) {
             synchronized (lock) {
-                files.replace(capture, drafted, options.snapshots, moved);
+                if (itsRecovery > recoveredEpoch) {
+                    files.supersede(capture, drafted, options.snapshots, moved);
+                } else {
+                    files.replace(capture, drafted, options.snapshots, moved);
+                }
             }
+        }
+        recoveredEpoch = itsRecovery;
+        if (quarantined && itsRecovery > 0 && zxid == Zxid.of(itsRecovery, 0)) {
+            quarantine.liftIfRestored(); // A crash must not leave the recovery's epoch without its snapshot.
         }
         restored = quarantined;
         quarantined = false;

@@ -167,6 +167,7 @@ public final class MemberSearch {
         List<Ensemble> stated = replies.stream()
                 .filter(reply -> reply.ensemble() != null)
                 .sorted(Comparator.comparing((Reply reply) -> reply.member().isServing())
+                        .thenComparing(reply -> reply.member().report().recoveredEpoch())
                         .thenComparing(reply -> reply.ensemble().version())
                         .reversed())
                 .map(Reply::ensemble)

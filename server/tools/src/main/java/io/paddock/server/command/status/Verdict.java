@@ -1,5 +1,7 @@
 package io.paddock.server.command.status;
 
+import io.paddock.common.Zxid;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.admin.ServerStatus.Resource;
 import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
@@ -35,7 +37,20 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
                 PolicyComparison.problems(rows.stream().map(ServerRow::member).toList()));
         List<ServerRow> active = select(rows, row -> row.role().isActive());
         List<ServerRow> leaders = select(rows, row -> row.role() == Role.LEADER || row.role() == Role.STANDALONE);
-        if (active.isEmpty()) {
+        long recovered = rows.stream()
+                .mapToLong(row -> row.member().report().recoveredEpoch())
+                .max()
+                .orElse(0);
+        List<ServerRow> second =
+                select(rows, row -> servesHistoryBefore(recovered, row.member().report()));
+        if (!second.isEmpty()) {
+            return new Verdict(
+                    Exit.CRITICAL,
+                    null,
+                    "A second ensemble serves the data from before the recovery in epoch " + recovered + ": "
+                            + names(second) + ". Stop these servers, and run paddock recover --join on each.",
+                    problems);
+        } else if (active.isEmpty()) {
             return new Verdict(Exit.CRITICAL, null, outage(rows, ensemble), problems);
         } else if (leaders.size() > 1) {
             return new Verdict(
@@ -61,6 +76,10 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         }
         Exit exit = full != null || refusesAll ? Exit.CRITICAL : problems.isEmpty() ? Exit.OK : Exit.WARNING;
         return new Verdict(exit, margin.tolerated(), margin.summary(), problems);
+    }
+
+    private static boolean servesHistoryBefore(long epoch, ServerStatus server) {
+        return server.hasLeader() && server.zxid() >= 0 && Zxid.epoch(server.zxid()) < epoch;
     }
 
     String state() {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both procedures of {@code docs/runbooks/no-quorum.md}, with {@code bin/paddock}. The survivor has a snapshot and no log. */
+/** The manual procedures of 1.0.0 for a lost quorum keep working. The survivor has a snapshot and no log. */
 @Tag("long")
 class NoQuorumRunbookTest {
 

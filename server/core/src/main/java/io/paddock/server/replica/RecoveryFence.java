@@ -1,0 +1,130 @@
+package io.paddock.server.replica;
+
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps the history of a {@code paddock recover} apart from the old one, and passes it to the new voters (hazard H52). It does nothing in an ensemble
+ * that was never recovered.
+ *
+ * <ol>
+ *   <li>No server has the recovery's epoch, or a later one, without the recovered history. So the usual order of epochs protects that history.
+ *   <li>A recovered server names the epoch in its notifications. It connects to no older leader, and accepts no learner that claims older data.
+ *   <li>An older server that hears of the epoch continues as a server without data. It writes no epoch until it has a snapshot.
+ *   <li>Such servers cannot elect a leader. So a server with exactly the recovered snapshot offers it, in any role, until a leader has begun.
+ * </ol>
+ *
+ * <p>Owned by the replica thread.
+ */
+final class RecoveryFence {
+
+    /** A comment before the member list, which ZooKeeper and earlier releases skip. */
+    private static final Pattern COMMENT = Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n");
+
+    private final Self self;
+    private final History history;
+
+    /** A notification as the election is to see it, and whether its sender offers the snapshot that this server needs. */
+    record Received(Notification notification, boolean isOffer) {}
+
+    RecoveryFence(Self self) {
+        this.self = self;
+        this.history = self.history();
+    }
+
+    boolean offersSnapshot() {
+        long epoch = history.recoveredEpoch();
+        return epoch > 0
+                && history.currentEpoch() == epoch
+                && history.end() == Zxid.of(epoch, 0)
+                && !history.isBeingRewritten();
+    }
+
+    Notification toSend(Notification n) {
+        if (history.recoveredEpoch() == 0 || history.isSuperseded()) {
+            return n;
+        }
+        String comment = "#recovered " + history.recoveredEpoch() + (offersSnapshot() ? " offered\n" : "\n");
+        return Notification.of(n.state(), n.vote(), n.round(), comment + n.configuration());
+    }
+
+    Received receive(long from, Notification n, boolean serves) {
+        String members = n.configuration();
+        Matcher comment = COMMENT.matcher(members == null ? "" : members);
+        boolean isOffer = false;
+        if (comment.lookingAt()) {
+            members = members.substring(comment.end());
+            long epoch = Long.parseLong(comment.group(1));
+            boolean offers = comment.group(2) != null;
+            if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch()) && yieldsTo(from, offers, serves)) {
+                history.recoveredEpoch(epoch);
+            }
+            isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
+        }
+        // The election counts no observer, neither as a leader's follower nor as a rival.
+        boolean hasLeader = n.state() == PeerState.LEADING || n.state() == PeerState.FOLLOWING;
+        PeerState state = hasLeader && isOld(n.vote().peerEpoch()) ? PeerState.OBSERVING : n.state();
+        return new Received(new Notification(state, n.vote(), n.round(), n.version(), members), isOffer);
+    }
+
+    /**
+     * Only a recovery that still needs its voters ends a serving role: any other may be a stray directory from another ensemble. An initialized, empty
+     * voter keeps its vote if the others may need it.
+     */
+    private boolean yieldsTo(long from, boolean offers, boolean serves) {
+        Ensemble members = self.configuration().current();
+        if (members.peer(from) == null) {
+            return false;
+        }
+        boolean isInitialized = history.end() == 0 && history.acceptedEpoch() == 0;
+        return isInitialized ? offers && members.decidesWithout(self.sid()) : offers || !serves;
+    }
+
+    boolean isOld(long epoch) {
+        return history.recoveredEpoch() > 0 && epoch < history.recoveredEpoch();
+    }
+
+    /** Servers with the recovered snapshot and their old list could form a second quorum in a later epoch. */
+    boolean isVoterOfSameList(Notification offer) {
+        Ensemble ours = self.configuration().current();
+        try {
+            Ensemble theirs = EnsembleText.read(offer.configuration());
+            return ours.isVoter(self.sid())
+                    && ours.voters().equals(theirs.voters())
+                    && ours.groups().equals(theirs.groups())
+                    && ours.weights().equals(theirs.weights());
+        } catch (MalformedRecord unreadable) {
+            return false;
+        }
+    }
+
+    /** Sends the snapshot if a learner's first packet asks for it. The learner's responses do not matter, and it closes the connection. */
+    boolean trySendSnapshot(long link, QuorumPacket first, EnsembleEffects effects) {
+        if (!offersSnapshot() || first.type() != PacketType.OBSERVER_INFO || !isOld(Zxid.epoch(first.zxid()))) {
+            return false;
+        }
+        LearnerInfo learner = LearnerInfo.read(first.data());
+        if (learner.applied() != -1 || !self.quorums().isVoter(learner.sid())) {
+            return false;
+        }
+        effects.send(
+                link, QuorumPacket.of(PacketType.LEADER_INFO, history.end(), new LeaderInfo(true, null).toBytes()));
+        effects.sendSnapshot(link, history.end());
+        effects.send(link, QuorumPacket.of(PacketType.NEW_LEADER, history.end()));
+        effects.send(link, QuorumPacket.of(PacketType.UP_TO_DATE, -1));
+        return true;
+    }
+}

@@ -1,0 +1,55 @@
+package io.paddock.server.replica.context;
+
+import io.paddock.common.Acl;
+import io.paddock.common.Path;
+import io.paddock.common.Zxid;
+import io.paddock.server.tree.Tree;
+
+/**
+ * What a tree records about recoveries and restores, in the stat of {@code /zookeeper/quota}. So the record is atomic with a snapshot, and ZooKeeper
+ * and earlier releases pass it on. No digest covers that znode, and no client can delete it or change its czxid.
+ */
+public final class RecoveryMark {
+
+    private static final Path ZNODE = Path.of("/zookeeper/quota");
+
+    private RecoveryMark() {}
+
+    /** Returns the epoch of the last {@code paddock recover} from which the tree descends, or 0. */
+    public static long recoveredEpoch(Tree tree) {
+        int node = tree.find(ZNODE);
+        return node == Tree.NONE || Zxid.counter(tree.czxid(node)) != 0 ? 0 : Zxid.epoch(tree.czxid(node));
+    }
+
+    /** Records a recovery at the tree's last zxid, which is the start of an epoch. */
+    public static void markRecovered(Tree tree) {
+        tree.makeNewest(findOrAdd(tree, ZNODE), tree.lastZxid());
+    }
+
+    /** Records that the tree replaces a history at its last zxid, and the last time at which that history is known. */
+    public static void markRestored(Tree tree, long knownUntilMs) {
+        int node = findOrAdd(tree, ZNODE);
+        tree.setData(node, tree.data(node), tree.version(node), tree.lastZxid(), knownUntilMs);
+    }
+
+    /** Whether the tree comes from a backup, and has had no transaction since. */
+    public static boolean isJustRestored(Tree tree) {
+        return knownUntilMs(tree) > 0
+                && tree.mzxid(tree.find(ZNODE)) == tree.lastZxid()
+                && recoveredEpoch(tree) < Zxid.epoch(tree.lastZxid());
+    }
+
+    /** Returns the time that was given to {@link #markRestored}, or 0. */
+    public static long knownUntilMs(Tree tree) {
+        int node = tree.find(ZNODE);
+        return node == Tree.NONE || Zxid.counter(tree.mzxid(node)) != 0 ? 0 : tree.mtime(node);
+    }
+
+    /** A snapshot that another program has written may lack the system znodes. */
+    private static int findOrAdd(Tree tree, Path path) {
+        if (tree.find(path) == Tree.NONE) {
+            tree.create(findOrAdd(tree, path.parent()), path, new byte[0], Acl.OPEN, 0, -1, 0, 0);
+        }
+        return tree.find(path);
+    }
+}

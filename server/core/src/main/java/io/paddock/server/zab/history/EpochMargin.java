@@ -1,0 +1,28 @@
+package io.paddock.server.zab.history;
+
+/** How far a recovery or a restore must raise the epoch, so that its zxids exceed those of servers that nobody can ask (decision 0023). */
+public final class EpochMargin {
+
+    /** An epoch has 31 bits, and later elections need some of them. */
+    public static final long EPOCH_MAX = Integer.MAX_VALUE - (1L << 24);
+
+    /** Far more elections than a server misses while it is a member. */
+    private static final long ELECTIONS = 4_096;
+
+    private static final long AGE_MS_MAX = 10L * 365 * 24 * 3_600_000;
+
+    private EpochMargin() {}
+
+    /** Returns an epoch above any that a history can have reached, if it had that epoch so long ago. */
+    public static long above(long epoch, long ageMs) {
+        return epoch + ELECTIONS + forAge(ageMs);
+    }
+
+    /**
+     * Returns about 120 for a minute, 4,600 for a day and 89,000 for a year. A later recovery from the same data thus passes an earlier one that has
+     * left no trace. The growth slows, so that neither old data nor a wrong clock uses up the epochs.
+     */
+    public static long forAge(long ageMs) {
+        return (long) Math.sqrt((double) Math.max(0, Math.min(ageMs, AGE_MS_MAX))) / 2;
+    }
+}

@@ -1,0 +1,254 @@
+package io.paddock.server.command.recover;
+
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.command.servers.Member;
+import io.paddock.server.command.servers.Parallel;
+import io.paddock.server.command.servers.ServerOptions;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Subcommand;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.doctor.installation.ReadOnlyDisk;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.runtime.settings.StorageSettings;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.io.StorageProblem;
+import io.paddock.server.storage.recovery.DirectoryLock;
+import io.paddock.server.storage.recovery.QuorumRecovery;
+import io.paddock.server.storage.recovery.RecoveredState;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options and the output of {@code paddock recover}. Used by the main thread. */
+@Command(
+        name = "recover",
+        header = "Continue with this server's data after a lost quorum",
+        description = "Run it on a stopped server. Shows what it would do, unless --apply is given.")
+public final class RecoverCommand implements Subcommand {
+
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+
+    @Option(
+            names = "--voters",
+            split = ",",
+            paramLabel = "ID",
+            description = "The new voters; ID=host:2888:3888 sets an address.")
+    List<String> voters = new ArrayList<>();
+
+    @Option(
+            names = "--remove",
+            split = ",",
+            paramLabel = "ID",
+            description = "Drop these members; the others become observers.")
+    List<Long> removed = new ArrayList<>();
+
+    @Option(
+            names = "--fenced",
+            split = ",",
+            paramLabel = "ID",
+            description = "These servers are lost, although a port is open.")
+    List<Long> fenced = new ArrayList<>();
+
+    @Option(names = "--epoch", paramLabel = "N", description = "The lowest acceptable new epoch.")
+    long leastEpoch;
+
+    @Option(names = "--join", description = "Take the member list of a recovered server.")
+    boolean join;
+
+    @Option(names = "--apply", description = "Make the changes.")
+    boolean apply;
+
+    @Mixin
+    ServerOptions servers;
+
+    @Override
+    public Exit run(Terminal terminal) throws IOException, InterruptedException {
+        if (join != voters.isEmpty() || (join && (!removed.isEmpty() || !fenced.isEmpty() || leastEpoch != 0))) {
+            throw new UsageError("Give --voters on the survivor, or only --join on another server.");
+        }
+        StoppedMember local = StoppedMember.read(terminal);
+        try (DirectoryLock lock = local.lock(apply)) {
+            assert lock != null;
+            if (join) {
+                join(local, terminal);
+            } else {
+                recover(local, terminal);
+            }
+        } catch (StorageProblem e) {
+            throw new IOException(e.getMessage().replaceAll("\n *", " "), e);
+        }
+        terminal.println(apply ? "Done. Start this server." : "Nothing was changed. Add --apply to continue.");
+        return Exit.OK;
+    }
+
+    private void recover(StoppedMember local, Terminal terminal) throws IOException, InterruptedException {
+        Map<Long, Peer> peers = new TreeMap<>();
+        local.members().peers().forEach(peer -> peers.put(peer.sid(), peer));
+        List<Long> voterIds = applyOptions(peers, local.id());
+        QuorumRecovery recovery = new QuorumRecovery(
+                new ReadOnlyDisk(),
+                local.directories(),
+                StorageSettings.recovery(local.config(), new Random().nextLong()));
+        List<Long> lost = compareWithOthers(recovery, local, terminal);
+        long epoch = recovery.chooseEpoch(local.members(), leastEpoch, System.currentTimeMillis());
+        boolean isDynamic = local.config().features().reconfig();
+        Ensemble next = QuorumRecovery.members(
+                peers.values(), voterIds, isDynamic || local.members().version() != 0, epoch);
+        local.requireWritable(next);
+        printPlan(recovery.state(), lost, epoch, terminal);
+        printMembers(next, terminal);
+        terminal.println("Service resumes when a majority of the voters runs. "
+                + (next.sameMembers(local.members())
+                        ? "The other servers join by themselves."
+                        : isDynamic
+                                ? "The voters join by themselves. On each observer, run paddock recover --join."
+                                : "On each other server, run paddock recover --join."));
+        if (apply) {
+            terminal.flush();
+            recovery.apply(FileDisk.ownerOnly(), epoch, next, members -> local.write(members, epoch, terminal))
+                    .forEach(folder -> terminal.println("The previous data is in " + folder + "."));
+        }
+    }
+
+    /** Adds and removes servers as the options say, and returns the IDs of the voters. */
+    private List<Long> applyOptions(Map<Long, Peer> peers, long ownId) {
+        List<Long> ids = new ArrayList<>();
+        for (String voter : voters) {
+            String[] parts = voter.strip().split("=", 2);
+            long id = ServerStatus.number(parts[0]);
+            if (id < 0
+                    || (parts.length == 1 ? !peers.containsKey(id) : !parts[1].matches("[\\w\\[][\\w.:;%\\[\\]-]*"))) {
+                throw new UsageError(
+                        "--voters has '" + voter + "'. Give one of " + peers.keySet() + ", or ID=host:2888:3888.");
+            } else if (parts.length == 2) {
+                peers.put(id, parse(id, parts[1], peers.get(id)));
+            }
+            ids.add(id);
+        }
+        if (!ids.contains(ownId)) {
+            throw new UsageError("--voters must include this server, " + ownId + ".");
+        } else if (!peers.keySet().containsAll(removed) || removed.stream().anyMatch(ids::contains)) {
+            throw new UsageError("--remove is " + removed + ". Give only members that are not among the new voters.");
+        }
+        removed.forEach(peers::remove);
+        return ids;
+    }
+
+    /** A server's line may be the only place that names its client port. */
+    private static Peer parse(long id, String line, Peer former) {
+        try {
+            Peer peer = EnsembleText.peer(id, line);
+            return former == null || line.contains(";")
+                    ? peer
+                    : new Peer(id, peer.addresses(), true, former.client(), former.secureClient());
+        } catch (MalformedRecord e) {
+            throw new UsageError("--voters has the address '" + line + "'. Write it as host:2888:3888;2181.");
+        }
+    }
+
+    /** Returns the members that do not respond. An open election port reveals a server whose client port is unknown, or needs other credentials. */
+    private List<Long> compareWithOthers(QuorumRecovery recovery, StoppedMember local, Terminal terminal)
+            throws IOException, InterruptedException {
+        List<Peer> silent = new ArrayList<>(local.members().peers());
+        silent.removeIf(peer -> peer.sid() == local.id());
+        for (Member member : servers.members(terminal).list()) {
+            if (member.isRunning()) {
+                recovery.compareWith(
+                        member.name(),
+                        member.report().hasLeader(),
+                        member.report().history());
+                silent.removeIf(peer -> peer.sid() == member.id());
+            }
+        }
+        int open = Parallel.map(silent, CONNECT_LIMIT, this::isListening, (peer, failure) -> false)
+                .indexOf(true);
+        if (open >= 0) {
+            long id = silent.get(open).sid();
+            throw new IOException("Server " + id
+                    + " has an open election port, but its client port did not respond. It may lead, or have newer data."
+                    + " Stop it, or pass --server or --client-configuration. If it is lost for certain, add --fenced "
+                    + id + ".");
+        }
+        return silent.stream().map(Peer::sid).toList();
+    }
+
+    private boolean isListening(Peer peer) throws IOException {
+        Peer.Address address = peer.addresses().get(0);
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(address.host(), address.electionPort()), (int) CONNECT_LIMIT.toMillis());
+            return !fenced.contains(peer.sid());
+        }
+    }
+
+    private static void printPlan(RecoveredState data, List<Long> lost, long epoch, Terminal terminal) {
+        terminal.println("This server's data ends at zxid " + Zxid.toHex(data.lastZxid())
+                + (data.newestTimeMs() == 0 ? "" : ", written " + Instant.ofEpochMilli(data.newestTimeMs())) + ".");
+        if (data.statistics().digestMismatches() > 0) {
+            terminal.warn(
+                    "The data does not match the digests in its log. Prefer another server, if one has survived.");
+        }
+        if (!lost.isEmpty()) {
+            terminal.println("The servers " + lost + " do not respond. Make sure that they serve no clients.");
+        }
+        terminal.println(
+                "Later writes are lost, even if they were acknowledged. Their versions and sequence numbers can recur.");
+        terminal.println("Sessions that end: " + data.tree().sessions().size()
+                + ". Ephemeral znodes that go with them: " + data.tree().ephemeralCount() + ".");
+        terminal.println("The new epoch is " + epoch + ", so zxids and fencing tokens keep rising.");
+    }
+
+    private static void printMembers(Ensemble members, Terminal terminal) {
+        terminal.println("The new members:");
+        EnsembleText.write(members)
+                .lines()
+                .filter(line -> !line.startsWith("version="))
+                .forEach(line -> terminal.println("  " + line));
+    }
+
+    /** Only the list changes here. The server sets its data aside when it has the recovered data. */
+    private void join(StoppedMember local, Terminal terminal) throws IOException, InterruptedException {
+        Member source = servers.members(terminal).list().stream()
+                .filter(member -> hasRecoveredData(member.report()))
+                .max(Comparator.comparing(
+                        (Member member) -> member.report().history().end().zxid()))
+                .orElseThrow(() -> new IOException(
+                        "No recovered server responds. Start the survivor, and name it with --server."));
+        Ensemble next = ServerStatus.membership(source.peer()).withHostsOf(local.members());
+        if (next.peer(local.id()) == null) {
+            throw new IOException("The list of " + source.name() + " has no server " + local.id()
+                    + ". Add this server with paddock member join.");
+        }
+        local.requireWritable(next);
+        long epoch = source.report().recoveredEpoch();
+        terminal.println("This server joins " + source.name() + ", which was recovered in epoch " + epoch
+                + ". It will set any older data aside.");
+        printMembers(next, terminal);
+        if (apply) {
+            local.write(next, epoch, terminal);
+        }
+    }
+
+    private static boolean hasRecoveredData(ServerStatus server) {
+        return server.recoveredEpoch() > 0
+                && server.history() != null
+                && server.history().end().epoch() >= server.recoveredEpoch()
+                && ServerStatus.membership(server.peer()) != null;
+    }
+}

@@ -1,0 +1,184 @@
+package io.paddock.simulation;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.recovery.HistoryReplacement;
+import io.paddock.server.storage.recovery.QuorumRecovery;
+import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.tree.Tree;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** The operator's tools on simulated disks, and the clients that check their result (S17). */
+final class Disaster {
+
+    static final int NO_CRASH = -1;
+
+    private final Stage stage;
+    private final Witness witness;
+    private final List<Probe> sessions = new ArrayList<>();
+    private final List<Probe.Request> locks = new ArrayList<>();
+    private List<Probe> oldSessions = List.of();
+    private long oldToken;
+    private GhostNode origin;
+
+    Disaster(Stage stage) {
+        this.stage = stage;
+        this.witness = stage.simulation().world().witness();
+    }
+
+    /** Takes a lock in a new session, and returns its token. Returns 0 if a fault prevents that. */
+    long tryLock(SimPeer peer) {
+        if (!peer.serves()) {
+            return 0;
+        }
+        Object role = peer.replicaRole();
+        Probe session = Probe.at(peer, 600_000);
+        stage.simulation().runUntil(500, session::isOpen);
+        if (!session.isOpen() || !peer.serves() || peer.replicaRole() != role) {
+            return 0;
+        }
+        sessions.add(session);
+        Probe.Request lock = session.createEphemeral("/lock" + sessions.size());
+        locks.add(lock);
+        stage.simulation().runUntil(500, lock::answered);
+        return tokenOf(lock);
+    }
+
+    private static long tokenOf(Probe.Request lock) {
+        return lock.answered() && lock.outcome() != null && lock.err() == 0 ? lock.zxid() : 0;
+    }
+
+    /** All sessions and tokens so far belong to the history that is given up. */
+    void giveUp() {
+        oldSessions = List.copyOf(sessions);
+        oldToken = locks.stream().mapToLong(Disaster::tokenOf).max().orElse(0);
+    }
+
+    /**
+     * Runs {@code paddock recover} on a stopped server, and returns whether it has finished.
+     *
+     * @param crashAfter the power fails after so many changes of the disk; writing the member list is the last
+     */
+    boolean recover(SimPeer survivor, List<Long> voters, Collection<SimPeer> reachable, int crashAfter)
+            throws IOException {
+        SimDisk disk = survivor.storage().disk();
+        QuorumRecovery recovery = new QuorumRecovery(
+                disk.durableCopy(), SimStorage.DIRECTORIES, survivor.storage().reloadOptions());
+        for (SimPeer other : reachable) {
+            recovery.compareWith(
+                    other.toString(), other.serves(), other.replica().historyReport());
+        }
+        long epoch =
+                recovery.chooseEpoch(survivor.ensemble(), 0, survivor.clock().wallMs());
+        Ensemble members = QuorumRecovery.members(
+                survivor.ensemble().peers(), voters, stage.simulation().world().membersChange(), epoch);
+        List<Ensemble> written = new ArrayList<>();
+        boolean finished = runTool(
+                survivor,
+                crashAfter,
+                () -> recovery.apply(disk, epoch, members, list -> {
+                    disk.forceDirectory(SimStorage.DIRECTORY);
+                    survivor.edit(list);
+                    written.add(list);
+                }));
+        if (hasSnapshotOf(survivor, epoch)) {
+            giveUp();
+            origin = witness.restarts(Zxid.of(epoch, 0), survivor.ensemble());
+            survivor.replacedOffline(origin);
+        } else if (!written.isEmpty()) {
+            throw new Broken("S17", survivor + " has the new voters and the old sessions");
+        }
+        return finished;
+    }
+
+    /** Runs {@code backup restore} on a stopped server, and returns whether it has finished. */
+    boolean restore(SimPeer peer, SimSnapshot backup, int crashAfter) throws IOException {
+        Tree tree = treeOf(backup);
+        HistoryReplacement.endSessions(tree);
+        HistoryReplacement replacement = new HistoryReplacement(peer.storage().disk(), SimStorage.DIRECTORIES);
+        long epoch = replacement
+                .epochsFor(tree, Zxid.epoch(tree.lastZxid()), tree.newestTimeMs())
+                .usual();
+        if (origin == null || origin.zxid != Zxid.of(epoch, 0)) {
+            giveUp();
+            origin = witness.restarts(Zxid.of(epoch, 0), peer.ensemble());
+        }
+        peer.replacedOffline(origin);
+        return runTool(peer, crashAfter, () -> replacement.replaceBy(tree, epoch, tree.newestTimeMs()));
+    }
+
+    static Tree treeOf(SimSnapshot snapshot) throws IOException {
+        return SnapshotReader.readFromLeader(
+                        new ByteArrayInputStream(snapshot.bytes()),
+                        1,
+                        snapshot.node().zxid,
+                        RecoveryOptions.RECORD_BYTES_MAX)
+                .tree();
+    }
+
+    private static boolean runTool(SimPeer peer, int crashAfter, SimStorage.Task tool) throws IOException {
+        peer.storage().losePowerAfter(crashAfter);
+        try {
+            tool.run();
+            return true;
+        } catch (SimDisk.PowerLoss e) {
+            return false;
+        } finally {
+            peer.storage().crash();
+        }
+    }
+
+    private static boolean hasSnapshotOf(SimPeer peer, long epoch) throws IOException {
+        return SnapshotFile.list(peer.storage().disk(), SimStorage.DIRECTORY)
+                        .get(0)
+                        .zxid()
+                == Zxid.of(epoch, 0);
+    }
+
+    boolean isRecovered(SimPeer peer) {
+        return !witness.isGivenUp(peer.durable());
+    }
+
+    /** No server may have the new epoch on its disk without the new history. */
+    void requireEpochContained() {
+        for (SimPeer peer : stage.simulation().peers().values()) {
+            if (!isRecovered(peer) && !peer.isBlank() && peer.acceptedEpochOnDisk() >= Zxid.epoch(origin.zxid)) {
+                throw new Broken("S17", peer + " has epoch " + peer.acceptedEpochOnDisk() + " and the old history");
+            }
+        }
+    }
+
+    /** Waits until these servers serve the new history, and tries the old sessions and a lock on each. */
+    void requireRecovered(Collection<SimPeer> peers) {
+        stage.simulation()
+                .expect(
+                        "L2",
+                        30_000,
+                        () -> peers.stream().allMatch(peer -> peer.serves() && isRecovered(peer)),
+                        "the recovered ensemble is incomplete");
+        for (SimPeer peer : peers) {
+            for (Probe old : oldSessions) {
+                Probe again = Probe.resume(old, peer);
+                stage.await("a response to an old session", () -> again.isOpen() || again.isRefused());
+                if (again.isOpen() || peer.tree().ephemeralCountOf(old.sessionId()) > 0) {
+                    throw new Broken("S17", "session " + Zxid.toHex(old.sessionId()) + " has survived on " + peer);
+                }
+            }
+            requireHigherToken(peer);
+        }
+    }
+
+    void requireHigherToken(SimPeer peer) {
+        long token = tryLock(peer);
+        if (token <= oldToken) {
+            throw new Broken("S17", peer + " issues the token " + Zxid.toHex(token) + " after " + Zxid.toHex(oldToken));
+        }
+    }
+}

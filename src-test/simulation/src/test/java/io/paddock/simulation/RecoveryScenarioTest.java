@@ -1,0 +1,257 @@
+package io.paddock.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
+import io.paddock.server.election.Vote;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.storage.recovery.EpochFiles;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** {@code paddock recover} and the two kinds of restore (H52, S17, L2). */
+class RecoveryScenarioTest {
+
+    private static final List<Long> ALL = List.of(1L, 2L, 3L);
+
+    private Stage stage;
+    private Disaster disaster;
+    private List<SimPeer> peers;
+    private SimSnapshot backup;
+    private SessionScope scope = SessionScope.GLOBAL;
+
+    private void start(int voters, int observers, long epoch) throws IOException {
+        stage = Stage.of(Members.majority(voters, observers), 0, Variant.WAITS_FOR_ALL_VOTERS);
+        stage.simulation().world().workload().useSessionScope(scope);
+        disaster = new Disaster(stage);
+        peers = List.copyOf(stage.simulation().peers().values());
+        for (SimPeer peer : peers) {
+            new EpochFiles(peer.storage().disk(), SimStorage.DIRECTORY).write(epoch - 1, 0);
+            peer.boot();
+        }
+        stage.leaderOf(LongStream.rangeClosed(1, peers.size()).toArray());
+        assertThat(disaster.tryLock(stage.peer(1))).isPositive();
+        stage.pass(100);
+        backup = stage.peer(1).process().snapshotOfTree();
+    }
+
+    /** Server 1 and the backup stop in epoch 255. The others issue tokens in three later epochs. */
+    private void loseEnsemble() throws IOException {
+        start(3, 0, 255);
+        for (int i = 0; i < 3; i++) {
+            peers.forEach(SimPeer::crash);
+            stage.boot(2, 3);
+            assertThat(disaster.tryLock(stage.leaderOf(2, 3))).isPositive();
+        }
+        peers.forEach(SimPeer::crash);
+    }
+
+    private void recover(long survivor, List<Long> voters) throws IOException {
+        disaster.recover(stage.peer(survivor), voters, List.of(), Disaster.NO_CRASH);
+    }
+
+    private void requireAllRecovered() {
+        peers.forEach(SimPeer::boot);
+        disaster.requireRecovered(peers);
+    }
+
+    @Test
+    void aRecoveryCanBeRepeatedAfterACrashAtEveryStep() throws IOException {
+        boolean finished = false;
+        for (int step = 0; !finished; step++) {
+            loseEnsemble();
+            finished = disaster.recover(stage.peer(1), ALL, List.of(), step);
+            stage.boot(1);
+            stage.pass(100);
+            stage.peer(1).crash();
+            recover(1, ALL);
+            requireAllRecovered();
+        }
+    }
+
+    @Test
+    void aJoiningServerMayCrashAtEveryStep() throws IOException {
+        for (int step = 0; step < 60; step++) {
+            loseEnsemble();
+            recover(1, ALL);
+            if (step % 2 == 0) {
+                stage.peer(2).wipe();
+            }
+            stage.boot(1, 2);
+            stage.peer(2).storage().losePowerAfter(step / 2);
+            stage.pass(400);
+            peers.forEach(SimPeer::crash);
+            stage.boot(2, 3);
+            stage.pass(1_000);
+            disaster.requireEpochContained();
+            requireAllRecovered();
+        }
+    }
+
+    @Test
+    void emptyVotersFetchTheRecoveredSnapshot() throws IOException {
+        loseEnsemble();
+        stage.peer(2).wipe();
+        stage.peer(3).wipe();
+        stage.peer(3).storage().initialize();
+        recover(1, ALL);
+        requireAllRecovered();
+    }
+
+    @Test
+    void anOldMajorityYieldsAndKeepsItsFiles() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        stage.boot(2, 3);
+        disaster.tryLock(stage.leaderOf(2, 3));
+        disaster.giveUp();
+        requireAllRecovered();
+        assertThat(stage.peer(2).storage().files()).contains("before-restore-1");
+    }
+
+    @Test
+    void serversWithTheOldListDoNotFetchTheSnapshot() throws IOException {
+        start(3, 2, 1);
+        peers.forEach(SimPeer::crash);
+        recover(5, List.of(1L, 2L, 3L, 4L, 5L));
+        stage.boot(1, 2, 5);
+        stage.pass(5_000);
+        assertThat(peers.subList(0, 2)).noneMatch(disaster::isRecovered);
+    }
+
+    @Test
+    void anOldServerThatMissesTheNewsIsNotToldTheEpoch() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        stage.boot(1, 2);
+        SimPeer leader = stage.leaderOf(1, 2);
+        byte[] zooKeeper = new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0).toBytes();
+        leader.linked(9_999, -1);
+        leader.receive(9_999, QuorumPacket.of(PacketType.FOLLOWER_INFO, Zxid.of(258, 0), zooKeeper), null);
+        assertThat(stage.simulation().trace().tail()).contains("server 3 has data from before the recovery");
+    }
+
+    @Test
+    void aRecoveredServerConnectsToNoOldLeader() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        stage.boot(1);
+        Vote old = new Vote(3, Zxid.of(258, 2), 258);
+        stage.peer(1).hear(2, Notification.of(PeerState.FOLLOWING, old, 7, null));
+        stage.peer(1).hear(3, Notification.of(PeerState.LEADING, old, 7, null));
+        assertThat(stage.peer(1).replicaRole()).isInstanceOf(Looking.class);
+    }
+
+    @Test
+    void aServerThatKeptRunningEndsItsLocalSessions() throws IOException {
+        scope = SessionScope.LOCAL_UNTIL_EPHEMERAL;
+        start(3, 0, 1);
+        Probe local = stage.session(stage.peer(2));
+        stage.peer(1).crash();
+        recover(1, ALL);
+        requireAllRecovered();
+        stage.await("the refusal", Probe.resume(local, stage.peer(2))::isRefused);
+    }
+
+    @Test
+    void aSnapshotWithoutTheRecoveryReplacesNoFile() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        stage.boot(1);
+        List<String> files = stage.peer(1).storage().files();
+        stage.peer(1).storage().saveSnapshot(Zxid.of(100_000, 0), backup, false);
+        assertThatThrownBy(() -> stage.pass(100)).hasMessageContaining("does not descend from the recovery");
+        assertThat(stage.peer(1).storage().files()).isEqualTo(files);
+    }
+
+    @Test
+    void aLeaderOrNewerDataForbidsARecovery() throws IOException {
+        loseEnsemble();
+        stage.boot(2);
+        List<SimPeer> reachable = List.of(stage.peer(2));
+        assertThatThrownBy(() -> disaster.recover(stage.peer(1), ALL, reachable, Disaster.NO_CRASH))
+                .hasMessageContaining("newer data on p2");
+        stage.boot(3);
+        stage.leaderOf(2, 3);
+        assertThatThrownBy(() -> disaster.recover(stage.peer(1), ALL, reachable, Disaster.NO_CRASH))
+                .hasMessageContaining("still has a leader");
+    }
+
+    @Test
+    void aSecondRecoveryPassesOneThatItCannotSee() throws IOException {
+        start(3, 0, 1);
+        peers.forEach(SimPeer::crash);
+        stage.pass(60_000);
+        recover(1, List.of(1L));
+        stage.boot(1);
+        disaster.requireRecovered(peers.subList(0, 1));
+        stage.peer(1).crash();
+        stage.pass(10_000);
+        recover(2, ALL);
+        stage.peer(1).edit(stage.peer(2).ensemble());
+        requireAllRecovered();
+    }
+
+    @Test
+    void aRestoreCanBeRepeatedAfterACrashAtEveryStep() throws IOException {
+        boolean finished = false;
+        for (int step = 0; !finished; step++) {
+            loseEnsemble();
+            stage.peer(2).wipe();
+            finished = disaster.restore(stage.peer(1), backup, step);
+            disaster.restore(stage.peer(1), backup, Disaster.NO_CRASH);
+            disaster.restore(stage.peer(2), backup, Disaster.NO_CRASH);
+            requireAllRecovered();
+        }
+    }
+
+    @Test
+    void twoRestoresOfOneBackupOnNewDisksIssueRisingTokens() throws IOException {
+        start(1, 0, 1);
+        SimPeer server = stage.peer(1);
+        for (int i = 0; i < 2; i++) {
+            server.wipe();
+            stage.pass(10_000);
+            disaster.giveUp();
+            disaster.restore(server, backup, Disaster.NO_CRASH);
+            stage.simulation().world().witness().returnsToOrigin();
+            requireAllRecovered();
+        }
+    }
+
+    @Test
+    void anAdminRestoreRaisesTokensAndRevivesNoSession() throws IOException {
+        start(1, 0, 1);
+        SimPeer server = stage.peer(1);
+        Probe expired = Probe.at(server, 1_000);
+        Probe live = stage.session(server);
+        stage.done(expired.createEphemeral("/held"));
+        Tree given = Disaster.treeOf(server.process().snapshotOfTree());
+        stage.await("the expiry", () -> !stage.has(server, "/held"));
+        Probe later = stage.session(server);
+        disaster.tryLock(server);
+        disaster.giveUp();
+        server.deliver(() -> server.process().restore(given));
+        stage.leaderOf(1).crash();
+        stage.boot(1);
+        disaster.requireHigherToken(stage.leaderOf(1));
+        List<Probe> resumed =
+                List.of(Probe.resume(expired, server), Probe.resume(later, server), Probe.resume(live, server));
+        stage.pass(100);
+        assertThat(resumed).extracting(Probe::isOpen).containsExactly(false, false, true);
+        assertThat(stage.has(server, "/held")).isFalse();
+        assertThat(Zxid.epoch(server.tree().lastZxid()))
+                .as("a margin for a lost server's elections")
+                .isGreaterThan(4_096);
+    }
+}

@@ -1,0 +1,126 @@
+package io.paddock.simulation;
+
+import io.paddock.server.ensemble.Ensemble;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Random recoveries. {@code -Drecovery.seeds} sets their number, and {@code -Drecovery.seed} the first. */
+class RecoverySeedsTest {
+
+    private Luck luck;
+    private Stage stage;
+    private Disaster disaster;
+    private List<SimPeer> peers;
+
+    @Test
+    void aRecoveredHistorySurvivesCrashesAndReturningServers() {
+        long first = Long.getLong("recovery.seed", 1);
+        for (long seed = first; seed < first + Long.getLong("recovery.seeds", 25); seed++) {
+            try {
+                run(seed);
+            } catch (IOException | RuntimeException | AssertionError e) {
+                throw new AssertionError(
+                        "-Drecovery.seed=" + seed + ": " + e + "\n"
+                                + stage.simulation().trace().tail(),
+                        e);
+            }
+        }
+    }
+
+    private void run(long seed) throws IOException {
+        luck = new Luck(seed).fork();
+        int voters = (int) luck.between(3, 5);
+        int observers = luck.below(4);
+        boolean dynamic = luck.chance(0.5);
+        Ensemble members =
+                luck.chance(0.3) ? Members.grouped(voters, observers, luck) : Members.majority(voters, observers);
+        Variant variant = new Variant(Variant.observerOptions(luck.chance(0.3), true), 0, true);
+        stage = new Stage(
+                new Simulation(seed, members, dynamic ? 1 : 0, variant, ServerOptions.draw(luck), Trace.Told.THE_END));
+        disaster = new Disaster(stage);
+        peers = members.peers().stream().map(peer -> stage.peer(peer.sid())).toList();
+        peers.forEach(SimPeer::boot);
+        stage.pass(5_000);
+        peers.forEach(disaster::tryLock);
+        for (long recoveries = luck.between(1, 2); recoveries > 0; recoveries--) {
+            SimPeer survivor = any();
+            stage.await("the survivor has data", () -> survivor.durable().zxid > 0);
+            survivor.crash();
+            survivor.keepDown(true);
+            disturb(luck.below(8));
+            recoverOn(survivor);
+        }
+    }
+
+    /** The other servers are out of the tool's reach. Some keep running, and may even have a leader. */
+    private void recoverOn(SimPeer survivor) throws IOException {
+        peers.stream().filter(peer -> luck.chance(0.6)).forEach(SimPeer::crash);
+        List<Long> voters = peers.stream()
+                .filter(peer -> peer == survivor || luck.chance(0.6))
+                .map(SimPeer::sid)
+                .toList();
+        while (!disaster.recover(survivor, voters, List.of(), luck.below(30))) {
+            stage.pass(luck.below(500));
+        }
+        Ensemble list = survivor.ensemble();
+        for (SimPeer peer : peers) {
+            if (peer != survivor && list.decidesWithout(peer.sid()) && luck.chance(0.2)) {
+                peer.wipe();
+                peer.edit(list);
+            }
+        }
+        survivor.keepDown(false);
+        for (int round = 0; round < 6; round++) {
+            disturb(5);
+            join(any(), list);
+            disaster.requireEpochContained();
+        }
+        stage.mend();
+        for (SimPeer peer : peers) {
+            peer.storage().losePowerAfter(Disaster.NO_CRASH);
+            join(peer, list);
+            peer.boot();
+        }
+        stage.pass(12_000);
+        disaster.requireRecovered(peers);
+        stage.pass(100);
+    }
+
+    /** Runs {@code paddock recover --join} where the runbook asks for it. */
+    private void join(SimPeer peer, Ensemble list) {
+        if (!peer.ensemble().equals(list) && (list.version() == 0 || !list.isVoter(peer.sid()))) {
+            peer.kill("joins");
+            peer.edit(list);
+        }
+    }
+
+    private void disturb(int faults) {
+        for (int i = 0; i < faults; i++) {
+            SimPeer peer = any();
+            switch (luck.below(10)) {
+                case 0, 1 -> peer.crash();
+                case 2 -> peer.storage().losePowerAfter(luck.below(25));
+                case 3 -> stage.isolate(peer.sid());
+                case 4 -> stage.mend();
+                case 5 -> peer.storage().slowUntil(stage.nowMs() + 500);
+                case 6 -> crashDuringTransfer(peer);
+                default -> peers.stream().filter(other -> luck.chance(0.6)).forEach(SimPeer::boot);
+            }
+            stage.pass(luck.below(luck.chance(0.5) ? 30 : 1_500));
+            disaster.tryLock(any());
+        }
+    }
+
+    private void crashDuringTransfer(SimPeer peer) {
+        peer.boot();
+        if (stage.simulation().runUntil(1_500, peer::restores)) {
+            peer.storage().losePowerAfter(luck.below(25));
+            any().crash();
+        }
+    }
+
+    private SimPeer any() {
+        return peers.get(luck.below(peers.size()));
+    }
+}
