@@ -98,7 +98,7 @@ final class TreeScan {
         } catch (ClientException e) {
             if (e.is(ErrorCode.NO_AUTH)) {
                 denied.add(root);
-            } else if (e.is(ErrorCode.AUTH_FAILED) && !usesSasl) {
+            } else if (e.is(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) || (e.is(ErrorCode.AUTH_FAILED) && !usesSasl)) {
                 report.skip(
                         Check.ZNODES,
                         root,
