@@ -22,7 +22,7 @@ def expire_session(ensemble: Ensemble, via: str = "zk3") -> str:
     """Suspends a client that owns /app/worker, as a long garbage collection would. Returns its session, which has expired."""
     host = ensemble["batch"]
     host.run("rm -f /tmp/worker.*; mkfifo /tmp/worker.in")
-    group = host.spawn(f"bin/paddock shell --server {ensemble.address(via)} --timeout 15000 -q <>/tmp/worker.in", "/tmp/worker.log")
+    group = host.spawn(f"bin/paddock shell --server {ensemble.address(via)} --timeout 15000 -waitforconnection -q <>/tmp/worker.in", "/tmp/worker.log")
     try:
         host.write("/tmp/worker.in", f'create -e /app/worker "" {ensemble.acl("/app")}\nstat /app/worker\n')
         wait_until(lambda: host.succeeds("grep numChildren /tmp/worker.log"), "the worker has created its znode")

@@ -119,7 +119,7 @@ class Ensemble:
 
     def shell(self, *commands: str, via: str = "zk1", on: str = "operator") -> Result:
         """Runs the commands in one session, and fails if one fails."""
-        return self.paddock("shell -q -e <<'END'\n" + "\n".join(commands) + "\nEND", via, on)
+        return self.paddock("shell -waitforconnection -q -e <<'END'\n" + "\n".join(commands) + "\nEND", via, on)
 
     def readiness(self, server: str) -> str:
         """Returns the text of /readyz, which is empty if the server is down. Like metric() and role(), it starts no JVM."""

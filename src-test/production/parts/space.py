@@ -12,7 +12,7 @@ VALUE_BYTES = 50_000
 def heap_full(ensemble: Ensemble, runbook: Runbook) -> None:
     host = ensemble.leader()
     leak = "".join(f"create /app/leaked/{number} {'x' * VALUE_BYTES}\n" for number in range(TREE_BYTES_MAX // VALUE_BYTES + 1))
-    shell = f"bin/paddock shell --server {ensemble.address('zk3')} -q -e"
+    shell = f"bin/paddock shell --server {ensemble.address('zk3')} -waitforconnection -q -e"
     ensemble["batch"].run(shell, codes=(1,), stdin="create /app/leaked\n" + leak).has("(?i)quota")
 
     runbook.run(host, "paddock status", codes=(3, 4)).has("tree")
@@ -39,7 +39,7 @@ def disk_full(ensemble: Ensemble, runbook: Runbook) -> None:
     host.run("cd /var/lib/paddock; fallocate -l $(($(df --output=avail -B1 . | tail -1) - 20000000)) foreign-file")
     wait_until(lambda: host.succeeds("grep 'Disk level' logs/*.out"), "the server warns")
 
-    runbook.run(host, "paddock status", codes=(3,)).has("Server 1.* disk")
+    runbook.run(host, "paddock status", codes=(3,)).has("Server 1 is low on space. Disk")
     runbook.run(host, "du -ah").has("foreign-file")
     runbook.run(ensemble["zk2"], "deleteall")
     runbook.run(host, "purge -n 3")
