@@ -68,13 +68,17 @@ fi
 
 # The Debian package gives conf, logs and the data to the user paddock. Root must not run code from there, or write there.
 is_package_root() {
-  [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ]
+  [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ] && [ -e "$ZOOKEEPER_PREFIX/bin/zkRoot.sh" ]
 }
 
 default_conf_dir=$ZOOKEEPER_PREFIX/conf default_log_dir=$ZOOKEEPER_PREFIX/logs
 if is_package_root; then
   # shellcheck source=server/src/deb/zkRoot.sh
   . "$ZOOKEEPER_PREFIX/bin/zkRoot.sh" || exit 1 # Only the package has this file.
+elif [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ] && [ -d "$ZOOCFGDIR" ] && [ ! -O "$ZOOCFGDIR" ]; then
+  zk_env_owner=$(stat -Lc %U "$ZOOCFGDIR") # An archive in the package's place gets only this check.
+  echo "Error: root must not run this command, because $zk_env_owner can change $ZOOCFGDIR. Prefix it with: sudo -u $zk_env_owner" >&2
+  exit 1
 else
   require_root_only() { :; }
   require_root_only_conf() { :; }

@@ -400,7 +400,8 @@ say_why() {
 server_script() {
   local java_intro='' java_details='' java_result=$3 java_succeeded=false
   ask_java java "$1" io.paddock.server.command.local.ServerScript "$2" "$config" "$ZOOPIDFILE" "$ZOO_EMBEDDED_DATADIR" \
-    "$ZOOCFG_IS_DEFAULT" "$ZOO_STOP_WAIT"
+    "$ZOOCFG_IS_DEFAULT" "$ZOO_STOP_WAIT" \
+    || [ "$2" != stop ] || echo "To stop the server without Java, kill the process in ${ZOOPIDFILE:-zookeeper_server.pid in its dataDir}." >&2
   printf %s "$java_intro"
   printf %s "$java_details" >&2
   [ -z "$java_result" ] || printf '%s\n' "$java_result"

@@ -63,7 +63,7 @@ public final class TimeText {
     private static TemporalAccessor read(String text, ZonedDateTime now) {
         if (text.matches("\\d{1,6} ?(s|m|min|h|d)")) {
             return now.minus(Duration.parse((text.endsWith("d") ? "P" : "PT") + text.replaceAll(" |in", "")));
-        } else if (text.matches("\\d{12,14}")) { // A shorter number is more likely a count of seconds, or a date.
+        } else if (text.matches("\\d{13}")) { // Any other number is more likely a count of seconds, or a date.
             return Instant.ofEpochMilli(Long.parseLong(text));
         } else if (text.matches("\\d\\d:[\\d:.]+")) {
             LocalTime time = LocalTime.parse(text);

@@ -65,6 +65,10 @@ public final class PaddockMain {
 
     private static final int HELP_COLUMNS = 100;
 
+    /** These wrong calls exit with 2, even though the command's other mistakes have the 1 of ZooKeeper's script. */
+    private static final String ALWAYS_USAGE =
+            "purge( [^-].*)?|(purge|init).* (-s|--server|--user|--auth-file|--client-configuration) .*";
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -164,7 +168,9 @@ public final class PaddockMain {
         } catch (UsageError e) {
             problem = new ParameterException(named, e.getMessage());
         }
-        return alias == null ? usageError(terminal, problem) : alias.scriptMisuse(terminal, problem);
+        return alias == null
+                ? usageError(terminal, problem, String.join(" ", words))
+                : alias.scriptMisuse(terminal, problem);
     }
 
     /** Returns the command, or else the nearest one above it, that has this type. Null if there is none. */
@@ -177,11 +183,13 @@ public final class PaddockMain {
                 : nearest(type, command.getParent());
     }
 
-    private static Exit usageError(Terminal terminal, ParameterException problem) {
+    private static Exit usageError(Terminal terminal, ParameterException problem, String call) {
         CommandSpec command = problem.getCommandLine().getCommandSpec();
         terminal.error(describe(problem));
         terminal.note("See " + command.qualifiedName() + " --help.");
-        return command.exitCodeOnInvalidInput() == Exit.FAILED.code() ? Exit.FAILED : Exit.USAGE;
+        return command.exitCodeOnInvalidInput() == Exit.FAILED.code() && !call.matches(ALWAYS_USAGE)
+                ? Exit.FAILED
+                : Exit.USAGE;
     }
 
     private static String describe(ParameterException e) {

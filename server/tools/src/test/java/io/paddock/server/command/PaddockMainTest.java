@@ -45,6 +45,12 @@ class PaddockMainTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"purge, 2", "purge 3, 2", "purge -n 3 -s zk2, 2", "init --server zk2, 2", "purge -n 2, 1", "init x, 1"})
+    void aWrongPurgeOrInitKeepsItsExitCode(String call, int code) throws Exception {
+        assertThat(Run.of((Object[]) call.split(" ")).exitCode()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "stopp",

@@ -23,12 +23,19 @@ public final class DeleteSeries {
     private static final long PAUSE_MS_MAX = 60_000;
     private static final int RECENT_CHARS_MAX = 256 << 10;
 
+    /** Clients choose the number of sessions and the length of paths. Beyond this estimate, the idlest series ends early. */
+    private static final int OPEN_BYTES_MAX = 16 << 20;
+
     private static final class Series {
         Map<String, Object> first;
         Path top;
         long deletes;
         long lastMs;
         boolean recursive;
+
+        long bytes() {
+            return first == null ? 0 : 1_000 + 3L * ((String) first.get("path")).length();
+        }
     }
 
     /** By session. The series that was extended longest ago comes first. */
@@ -44,6 +51,7 @@ public final class DeleteSeries {
 
     private final long limit;
     private long recentChars;
+    private long openBytes;
     private long found;
 
     public DeleteSeries(long limit) {
@@ -63,7 +71,9 @@ public final class DeleteSeries {
         while (!series.top.isPrefixOf(path)) {
             series.top = series.top.parent();
         }
+        openBytes -= series.bytes();
         series.first = delete;
+        openBytes += series.bytes();
         series.recursive |= series.deletes > 1 && recent.contains(session + path.parent());
         recentChars += session.length() + path.length();
         if (recentChars > RECENT_CHARS_MAX) {
@@ -88,9 +98,13 @@ public final class DeleteSeries {
     }
 
     private void closeAfter(long timeMs) {
-        while (!open.isEmpty() && timeOf(open.values().iterator().next().first) > timeMs) {
+        while (!open.isEmpty()
+                && (openBytes > OPEN_BYTES_MAX
+                        || timeOf(open.values().iterator().next().first) > timeMs)) {
             found++;
-            ranked.add(open.remove(open.keySet().iterator().next()));
+            Series closed = open.remove(open.keySet().iterator().next());
+            openBytes -= closed.bytes();
+            ranked.add(closed);
             if (ranked.size() > limit) {
                 ranked.pollFirst();
             }

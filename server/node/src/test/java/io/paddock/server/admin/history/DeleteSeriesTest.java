@@ -29,6 +29,17 @@ class DeleteSeriesTest {
         assertThat(page).containsEntry("series", 4L);
     }
 
+    @Test
+    void manySessionsWithLongPathsEndTheIdlestSeries() {
+        add(30, "idle", "/a");
+        for (int i = 20; i > 10; i--) {
+            add(i, "session " + i, "/" + "x".repeat(1_000_000));
+        }
+        add(1, "idle", "/b");
+
+        assertThat(series.finish()).containsEntry("series", 12L);
+    }
+
     private void add(long second, String session, String path) {
         series.add(
                 new HashMap<>(Map.of("zxid", "" + second, "time", second * 1_000, "session", session, "path", path)));

@@ -117,7 +117,10 @@ public final class DemoCommand implements Subcommand, Aliased {
         for (DemoServer server : servers) {
             server.writeConfiguration(Integer.parseInt(port));
             print("Server " + server.id() + ", clients on port " + server.clientPort() + ": ");
-            succeeded &= server.start(terminal);
+            if (!server.run("start", terminal) && !server.hasProcess()) { // It may have been running.
+                terminal.note("The server's output is in the .out file in " + server.home() + ".");
+                succeeded = false;
+            }
         }
         if (!succeeded) {
             return false;
@@ -162,7 +165,7 @@ public final class DemoCommand implements Subcommand, Aliased {
         for (DemoServer server : servers) {
             requireFiles(server);
             print("Server " + server.id() + ": ");
-            succeeded &= server.stop(terminal);
+            succeeded &= server.run("stop", terminal);
         }
         return succeeded;
     }

@@ -9,20 +9,13 @@ import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
-import io.paddock.server.doctor.installation.ServerJvm;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One of the three servers.
@@ -32,8 +25,6 @@ import java.util.stream.Stream;
 record DemoServer(int id, Path home) {
 
     static final List<Integer> IDS = List.of(1, 2, 3);
-
-    private static final long POLL_MS = 20;
 
     /** Keeps a configuration that exists, which may have other ports. */
     void writeConfiguration(int firstPort) throws IOException {
@@ -67,81 +58,17 @@ record DemoServer(int id, Path home) {
         return setting(port).isEmpty() ? "-" : "http://127.0.0.1:" + setting(port) + path;
     }
 
-    /** Prints the result as {@code zkServer.sh} does, and returns whether the server runs. */
-    boolean start(Terminal terminal) throws IOException, InterruptedException {
-        terminal.rawOut().print("Starting zookeeper ... ");
-        Optional<ProcessHandle> running = process().find();
-        if (running.isPresent()) {
-            terminal.rawOut()
-                    .println("already running as process " + running.get().pid() + ".");
-            return true;
-        }
-        Map<String, String> environment = terminal.environment();
-        Path log = home.resolve("zookeeper-" + environment.getOrDefault("USER", "") + "-server-"
-                + environment.getOrDefault("HOSTNAME", "") + ".out");
-        if (Files.exists(log)) {
-            Files.move(log, Path.of(log + ".1"), StandardCopyOption.REPLACE_EXISTING);
-        }
-        PrivateFiles.createDirectories(process().pidFile().toAbsolutePath().getParent());
-        Path pidFile = Files.writeString(process().pidFile(), ""); // Start no server that could not be stopped.
-        Path report = Files.writeString(home.resolve("start.report"), "");
-        ProcessBuilder builder = new ProcessBuilder(command(environment, report));
+    /** Returns whether {@code start} or {@code stop} has succeeded. Only the script can run the server's environment files. It prints the result. */
+    boolean run(String action, Terminal terminal) throws IOException, InterruptedException {
+        terminal.rawOut().flush();
+        String script = terminal.environment().get("ZOOBINDIR") + "/zkServer.sh";
+        ProcessBuilder builder = new ProcessBuilder(script, "--config", home.toString(), action, "zoo.cfg");
         ServerProcess.restoreEnvironment(builder.environment());
-        Process server =
-                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        Files.writeString(pidFile, Long.toString(server.pid()));
-        long deadline = System.nanoTime()
-                + ServerProcess.waitLimit(environment.get("ZOO_START_WAIT")).toNanos();
-        while (Files.size(report) == 0 && server.isAlive() && System.nanoTime() - deadline < 0) {
-            Thread.sleep(POLL_MS);
-        }
-        Files.delete(report);
-        boolean started = server.isAlive();
-        terminal.rawOut().println(started ? "STARTED" : "FAILED TO START");
-        if (!started) {
-            Files.delete(pidFile);
-            terminal.note("The server exited with exit code " + server.exitValue() + ". Its output is in " + log);
-        }
-        return started;
-    }
-
-    private List<String> command(Map<String, String> environment, Path report) {
-        List<String> command = new ArrayList<>();
-        // The server must outlive the terminal. Java cannot detach a process by itself.
-        Stream.of("/usr/bin/setsid", "/usr/bin/nohup")
-                .filter(tool -> Files.isExecutable(Path.of(tool)))
-                .limit(1)
-                .forEach(command::add);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> flag.matches("(--enable-native-access|-XX:SharedArchiveFile|-Xlog:cds).*"))
-                .forEach(command::add);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "-XX:+ExitOnOutOfMemoryError"));
-        command.addAll(List.of("-Dzookeeper.log.dir=" + home, "-Dpaddock.start.report=" + report));
-        if (!environment.getOrDefault("ZOO_LOG_FORMAT", "").isEmpty()) {
-            command.add("-Dpaddock.log.format=" + environment.get("ZOO_LOG_FORMAT"));
-        }
-        if (Files.exists(home.resolve("logback.xml"))) {
-            command.add("-Dlogback.configurationFile=" + home.resolve("logback.xml"));
-        }
-        Map<String, String> variables = new HashMap<>(environment);
-        variables.keySet().removeIf(name -> name.endsWith("_OPTIONS")); // The JVM reads these itself.
-        command.addAll(ServerJvm.flagsOf(home, variables));
-        command.addAll(List.of("org.apache.zookeeper.server.quorum.QuorumPeerMain", "" + config()));
-        return command;
-    }
-
-    boolean stop(Terminal terminal) throws InterruptedException {
-        terminal.rawOut().print("Stopping zookeeper ... ");
-        try {
-            Duration limit = ServerProcess.waitLimit(terminal.environment().get("ZOO_STOP_WAIT"));
-            terminal.rawOut().println(process().stop(limit, note -> {}));
-            return true;
-        } catch (IOException e) {
-            terminal.rawOut().println("FAILED");
-            terminal.note(e.getMessage());
-            return false;
-        }
+        builder.environment().put("ZOO_LOG_DIR", home.toString());
+        // A demonstration does not turn off the installation's built-in defaults.
+        builder.environment().put("PADDOCK_SKIP_CONFIG_RECORD", "true");
+        builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.DISCARD);
+        return builder.start().waitFor() == 0;
     }
 
     ScriptStatus status() throws IOException {
@@ -158,14 +85,10 @@ record DemoServer(int id, Path home) {
 
     boolean hasProcess() {
         try {
-            return process().find().isPresent();
+            return ServerProcess.of(LocalConfig.read(config()), Map.of()).find().isPresent();
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private ServerProcess process() throws IOException {
-        return ServerProcess.of(LocalConfig.read(config()), Map.of());
     }
 
     /** Returns an empty string if the key or the file is missing. */

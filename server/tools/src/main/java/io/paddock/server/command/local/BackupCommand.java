@@ -140,7 +140,11 @@ public final class BackupCommand implements Subcommand, Aliased {
         try {
             String file = secure ? Objects.toString(properties, null) : null;
             ClientSettings settings = ClientSettings.read(file, System.getProperties(), "");
-            return settings.forPort(secure).probe().statusOf(address);
+            // The address is mostly localhost, which few certificates name.
+            return settings.forPort(secure)
+                    .with("zookeeper.ssl.hostnameVerification", false)
+                    .probe()
+                    .statusOf(address);
         } catch (IOException e) {
             return new Status(address, "", e);
         }

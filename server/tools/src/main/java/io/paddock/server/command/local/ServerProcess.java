@@ -42,11 +42,6 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         environment.keySet().removeAll(List.of("ZOO_AUTH", "PADDOCK_SERVER_FLAGS"));
     }
 
-    /** Returns the seconds in a variable such as {@code ZOO_STOP_WAIT}, which may be null. */
-    public static Duration waitLimit(String seconds) {
-        return Duration.ofSeconds(seconds != null && seconds.matches("[0-9]{1,9}") ? Long.parseLong(seconds) : 60);
-    }
-
     Path dataDir() throws IOException {
         return config.file() == null ? defaultData : config.dataDir();
     }
@@ -80,7 +75,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
     }
 
     /** Returns ZooKeeper's words for the result. Throws if the server is, or may be, still running. */
-    public String stop(Duration limit, Consumer<String> notes) throws IOException, InterruptedException {
+    String stop(Duration limit, Consumer<String> notes) throws IOException, InterruptedException {
         Path file = pidFile();
         Optional<ProcessHandle> process = find();
         // Another user's process may be invisible, so only the server's user can tell that the file is stale.

@@ -9,6 +9,7 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,8 @@ public final class ServerScript {
         // The server may have been started before there was a configuration.
         ServerProcess first = new ServerProcess(LocalConfig.read(""), server.defaultData(), "");
         boolean isFirst = isDefault && Files.notExists(server.pidFile()) && Files.exists(first.pidFile());
-        ScriptValues.print("result", (isFirst ? first : server).stop(ServerProcess.waitLimit(wait), details::add));
+        Duration limit = Duration.ofSeconds(wait.matches("[0-9]{1,9}") ? Long.parseLong(wait) : 60);
+        ScriptValues.print("result", (isFirst ? first : server).stop(limit, details::add));
         return true;
     }
 

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The JVM that {@code zkServer.sh} would start with a configuration directory: its flags, system properties, heap and class path. */
-public final class ServerJvm {
+final class ServerJvm {
 
     static final String JMX = "com.sun.management.jmxremote.";
 
@@ -53,11 +53,6 @@ public final class ServerJvm {
         }
         jvm.collectFlags();
         return jvm;
-    }
-
-    /** Returns the flags that the variables and the directory's environment files give a server. */
-    public static List<String> flagsOf(Path directory, Map<String, String> environment) {
-        return read(directory, false, environment, new Report("")).flags();
     }
 
     /** In the order in which the JVM reads them. */

@@ -68,6 +68,7 @@ class PackageAsRootTest extends WithOneServer {
                 "ln -s ../lib one/data; zkServer-initialize.sh --config one",
                 "ln -s ../lib one/data; zkBackup.sh --config one restore backup",
                 "ln -s ../lib one/data; zkMember.sh --config one leave",
+                "rm \"$0/bin/zkRoot.sh\"; paddock status",
                 "zkEnsemble.sh status --directory=lib/demo",
                 "mkdir -p demo; cp -a etc demo/server2; zkEnsemble.sh --directory demo status",
                 "paddock --config one init --configfile=etc/zoo.cfg",
@@ -80,6 +81,13 @@ class PackageAsRootTest extends WithOneServer {
         assertThat(outcome.err()).contains("Error: root must not run this command");
         assertThat(outcome.exitCode()).isEqualTo(command.contains("octor") ? 2 : 1);
         assertThat(paddock.base().resolve("log")).isEmptyDirectory();
+    }
+
+    @Test
+    void anArchiveInThePlaceOfThePackageWorksWithTheFilesOfRoot() throws IOException {
+        assertThat(shell("rm \"$0/bin/zkRoot.sh\"; zkServer.sh --config one version")
+                        .exitCode())
+                .isZero();
     }
 
     @Test
@@ -100,7 +108,7 @@ class PackageAsRootTest extends WithOneServer {
                 "touch etc/options; echo JVMFLAGS=@etc/options >one/java.env; zkDoctor.sh one",
                 "echo JVMFLAGS=-Xbootclasspath/a:etc/a.jar >one/java.env; zkDoctor.sh one",
                 // An installation from the archive.
-                "sed -i 's/^is_package_root() {/& false \\&\\&/' \"$0/bin/zkEnv.sh\"; zkDoctor.sh etc"
+                "rm \"$0/bin/zkRoot.sh\"; zkDoctor.sh etc"
             })
     void theDoctorSkipsAJvmThatAnotherUserControls(String command) throws IOException {
         assertThat(shell(command + " --json").out())

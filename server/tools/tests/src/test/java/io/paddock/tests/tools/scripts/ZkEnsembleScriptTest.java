@@ -50,10 +50,12 @@ class ZkEnsembleScriptTest {
 
     @Test
     void threeServersStartTellWhoLeadsGoOnWithoutOneAndStop() throws Exception {
-        Files.delete(paddock.script("zkServer.sh")); // Java starts and stops the servers.
+        Path home = Files.createDirectories(paddock.base().resolve("paddock-ensemble/server1"));
+        Files.writeString(home.resolve("java.env"), "touch \"$ZOOCFGDIR/sourced\"\n");
         String port = Integer.toString(freeRange());
         Outcome alone = ensemble("--port", port, "start", "1");
         assertThat(alone.exitCode()).isZero();
+        assertThat(home.resolve("sourced")).exists();
         assertThat(PrivateDataTest.mode(paddock.base().resolve("paddock-ensemble/server1/data")))
                 .isEqualTo("rwx------");
         assertThat(alone.out()).contains("A quorum needs 2 of the 3 servers: start another one.");
