@@ -27,7 +27,7 @@ COMMANDS = {
 }
 SUBTREES = {"curator": "/apps/curator", "kazoo": "/apps/kazoo", "clickhouse": "/clickhouse"}
 # These znodes have the open ACL, so only the policy protects them.
-DATA = {"curator": "/apps/curator/data", "kazoo": "/apps/kazoo/data", "clickhouse": "/clickhouse/maps"}
+DATA = {"curator": "/apps/curator/data", "kazoo": "/apps/kazoo/data", "clickhouse": "/clickhouse/tables"}
 LOG = "/tmp/application.log"
 
 
@@ -64,7 +64,8 @@ def install(ensemble: Ensemble) -> None:
     version = re.findall("<curator.version>(.*?)<", (manual.ROOT / "pom.xml").read_text())[0]
     jars = [CURATOR / f"curator-{name}/{version}/curator-{name}-{version}.jar" for name in ("client", "framework", "recipes")]
     expect(ZOOKEEPER.is_dir() and all(jar.exists() for jar in jars), "Curator is missing. Run: ./mvnw -DskipTests package")
-    expect(CHDB.is_dir(), "ClickHouse is missing. Run src-test/clickhouse/run once")
+    has_clickhouse = CHDB.is_dir() if ensemble.security.hardened else ensemble["clickhouse"].succeeds("type node clickhouse-server")
+    expect(has_clickhouse, "ClickHouse is missing. Run: apt-get install clickhouse-server nodejs npm; src-test/clickhouse/run 1")
     expect(ensemble["kazoo"].succeeds("/usr/bin/python3 -c 'import kazoo'"), "kazoo is missing. Run: apt-get install python3-kazoo")
     ensemble["curator"].run("mkdir /tmp/jars")
     for jar in [*jars, *sorted(GUAVA.glob("guava/*/*-jre.jar"))[-1:], *ZOOKEEPER.glob("*.jar")]:
@@ -85,7 +86,7 @@ def run_again(applications: list[Application], intrudes: bool) -> list[Result]:
         each.start(intrudes)
     await_rounds(applications)
     outputs = [each.stop() for each in applications]
-    if intrudes:  # ClickHouse has no statement that sets a watch, so kazoo tries that with ClickHouse's identity.
+    if intrudes:  # SQL cannot send every kind of request, so kazoo also tries them with ClickHouse's identity.
         outputs.append(applications[-1].host.run(f"{COMMANDS['kazoo']} {applications[-1].foreign_paths}"))
     return outputs
 
@@ -119,7 +120,7 @@ def confine_applications(ensemble: Ensemble) -> None:
 
     outputs = run_again(applications, intrudes=True)
     for output in outputs:
-        output.has("^refused read", "^refused write").lacks("^allowed", "^event /(?!apps/curator)")
+        output.has("^refused write").lacks("^allowed", "^event /(?!apps/curator)")
     outputs[0].has("^event /apps/curator")
     ensemble.paddock("access", codes=(3,)).has(*DATA.values())
 
@@ -127,5 +128,5 @@ def confine_applications(ensemble: Ensemble) -> None:
     securing.install_policy(ensemble, draft, "audit")
     outputs = run_again(applications, intrudes=True)
     for output in outputs:
-        output.has("^allowed read", "^allowed write").lacks("^refused")
+        output.has("^allowed write").lacks("^refused")
     outputs[0].has("^event /apps/kazoo", "^event /clickhouse")

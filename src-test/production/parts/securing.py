@@ -2,6 +2,7 @@
 
 import re
 
+import load
 import manual
 from layout import CLIENTS, Layout
 from production import Ensemble
@@ -63,6 +64,7 @@ def four_restarts(ensemble: Ensemble) -> None:
     ensemble.shell("config").has("server.3=").lacks("^server.*2181")
 
     ensemble.load.stop()
+    ensemble["app"].run(f"sed -i s/:2181/:2281/ {load.LOG}")  # The records name each client after its server's address.
     ensemble.security = tls
     for client in ensemble.layout.clients:
         tls.equip_client(ensemble[client.name], client.identity)

@@ -459,7 +459,7 @@ public final class Keys {
     public static final Key REQUIRE_SASL = property(Form.FLAG, "sessionRequireClientSASLAuth", "false");
     /** How long a client waits for a <a href="docs/security/authentication.md#slow-and-failing-providers">custom provider</a>. Paddock only. */
     public static final Key AUTH_PROVIDER_TIMEOUT = property(Form.INT, "authProviderTimeoutMs", "3000");
-    /** File of grants that confine clients to subtrees, on top of the ACLs. The server reloads it when it changes. Paddock only. */
+    /** File of <a href="docs/security/secure-ensemble.md#policy-format">grants</a> that confine clients to subtrees, on top of the ACLs. The server reloads it when it changes. Paddock only. */
     public static final Key ACCESS_POLICY = property(Form.TEXT, "accessPolicyFile", null);
     /** {@code yes} disables all ACL checks. */
     public static final Key SKIP_ACL = property(Form.TEXT, "skipACL", "no");
