@@ -75,7 +75,8 @@ public final class SaslLogin {
      * @throws IllegalArgumentException if the file has no section for clients
      */
     public static Optional<SaslLogin> ofProperties(Properties properties) {
-        boolean wanted = Boolean.parseBoolean(properties.getProperty("zookeeper.sasl.client", "true"));
+        boolean wanted = Boolean.parseBoolean(
+                properties.getProperty("zookeeper.sasl.client", "true").strip());
         boolean named = JaasSection.file() != null || properties.getProperty(SECTION_PROPERTY) != null;
         if (!wanted || !named) {
             return Optional.empty();
@@ -84,7 +85,9 @@ public final class SaslLogin {
                 sectionOf(properties.getProperty(SECTION_PROPERTY, "Client")),
                 properties.getProperty("zookeeper.sasl.client.username", PROTOCOL),
                 properties.getProperty("zookeeper.server.principal"),
-                Boolean.parseBoolean(properties.getProperty("zookeeper.sasl.client.canonicalize.hostname", "true"))));
+                Boolean.parseBoolean(properties
+                        .getProperty("zookeeper.sasl.client.canonicalize.hostname", "true")
+                        .strip())));
     }
 
     private static JaasSection sectionOf(String name) {

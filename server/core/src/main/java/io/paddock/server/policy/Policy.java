@@ -30,6 +30,9 @@ public final class Policy {
 
     private static final int FINGERPRINT_BYTES = 6;
 
+    /** Any client can claim thousands of digest identities, and each new one repeats the comparison with all rules on the event loop. */
+    private static final int IDENTITIES_MAX = 100;
+
     private final boolean enforced;
     private final List<AuthId> networks;
     private final List<Rule> rules;
@@ -84,8 +87,9 @@ public final class Policy {
         if (Identities.isSuper(identities)) {
             return Grants.ALL;
         }
+        List<AuthId> first = identities.subList(0, Math.min(identities.size(), IDENTITIES_MAX));
         return new Grants(tries.entrySet().stream()
-                .filter(entry -> schemes.names(entry.getKey(), identities))
+                .filter(entry -> schemes.names(entry.getKey(), first))
                 .map(Map.Entry::getValue)
                 .toArray(PathNode[]::new));
     }

@@ -10,6 +10,8 @@ import io.paddock.server.access.AuthOptions;
 import io.paddock.server.access.AuthPackets;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,6 +25,16 @@ class PolicyGuardTest {
 
     private void read(List<AuthId> who, String path) {
         guard.check(guard.subject(null, who), new GetData(Path.of(path), false));
+    }
+
+    @Test
+    void onlyTheFirstHundredIdentitiesGetGrants() {
+        List<AuthId> who = new ArrayList<>(Collections.nCopies(100, new AuthId("digest", "ann:x")));
+        who.addAll(HOST);
+
+        assertThat(policy.grantsOf(who.subList(1, 101)).allows(Action.READ, Path.of("/a")))
+                .isTrue();
+        assertThat(policy.grantsOf(who).allows(Action.READ, Path.of("/a"))).isFalse();
     }
 
     @Test

@@ -44,6 +44,7 @@ public record AccessConfig(
 
     static AccessConfig read(Settings settings, TlsConfig tls) {
         SortedMap<String, String> providers = settings.allUnder(Keys.AUTH_PROVIDER);
+        String x509SuperUser = settings.text(Keys.X509_SUPER_USER);
         AuthOptions options = new AuthOptions(
                 settings.text(Keys.SKIP_ACL).equals("yes"),
                 settings.flag(Keys.DIGEST_SCHEME),
@@ -54,7 +55,7 @@ public record AccessConfig(
                 settings.text(Keys.ANY_SASL_USER),
                 tls.clients() != null || providers.containsValue(X509_PROVIDER),
                 tls.clientName() == null,
-                settings.text(Keys.X509_SUPER_USER),
+                "".equals(x509SuperUser) ? null : x509SuperUser, // A certificate's subject can be empty.
                 providers.containsValue(ENSEMBLE_PROVIDER),
                 commaList(settings.text(Keys.ENSEMBLE_NAMES)),
                 requiredSchemes(settings));
@@ -112,7 +113,7 @@ public record AccessConfig(
     private static List<String> saslSuperUsers(Settings settings) {
         List<String> users = new ArrayList<>();
         settings.allUnder(Keys.SUPER_USER).forEach((suffix, user) -> {
-            if (suffix.isEmpty() || suffix.startsWith(".")) {
+            if (!user.isEmpty() && (suffix.isEmpty() || suffix.startsWith("."))) {
                 users.add(user);
             }
         });

@@ -46,7 +46,10 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         }
         return new ClientProperties(
                 replyBytesMax(all.getProperty("jute.maxbuffer")),
-                Boolean.parseBoolean(all.getProperty("zookeeper.client.secure")) ? Tls.ofProperties(all) : null,
+                Boolean.parseBoolean(
+                                all.getProperty("zookeeper.client.secure", "").strip())
+                        ? Tls.ofProperties(all)
+                        : null,
                 login,
                 loginProblem);
     }

@@ -5,10 +5,12 @@ import io.paddock.client.ClientException;
 import io.paddock.client.ConnectString;
 import io.paddock.common.AuthId;
 import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.policy.PolicyStatus;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.config.keys.Keys;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
@@ -166,6 +168,7 @@ final class Join extends MemberStep {
                     + " Run \"zkMember.sh begin\" on its machine to make it the first member");
         }
         MemberCredentials.requireReconfigPermission(ensemble);
+        requirePolicyIfEnforced();
         Path data = file.dataOfAnother();
         if (data != null && !file.knows(members)) {
             throw new IOException(
@@ -195,6 +198,20 @@ final class Join extends MemberStep {
             session.change(List.of(as(freePlaceholder(members, id), false, members)), List.of());
         }
         server.print("Server " + id + " joins " + others.stream().map(Peer::sid).toList());
+    }
+
+    /** Each server checks only its own clients, so one server without a policy would open the whole tree. */
+    private void requirePolicyIfEnforced() throws IOException {
+        if (file.setting(Keys.ACCESS_POLICY.name(), server.variable("PADDOCK_SERVER_FLAGS")) != null) {
+            return;
+        }
+        for (ConnectString.Server member : ConnectString.parse(servers).servers()) {
+            PolicyStatus policy = PolicyStatus.parse(server.settings.probe().askIfAllowed(member, "peer"));
+            if (policy != null && policy.enforced()) {
+                throw new IOException(member + " enforces an access policy, which clients of this server would bypass."
+                        + " Copy the policy file, and set accessPolicyFile in " + server.config);
+            }
+        }
     }
 
     /** The ensemble forgets the old place first: the server would take it over from the others, and listen there. */

@@ -40,7 +40,11 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
                 throw new IOException("Cannot read the client configuration " + file + ": " + e, e);
             }
         }
-        return new ClientSettings(properties, auth, Boolean.parseBoolean(properties.getProperty(SECURE)));
+        return new ClientSettings(properties, auth, saysTls(properties));
+    }
+
+    private static boolean saysTls(Properties properties) {
+        return Boolean.parseBoolean(properties.getProperty(SECURE, "").strip());
     }
 
     /** Returns these settings for a port with or without TLS. */
@@ -105,7 +109,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
     }
 
     boolean usesTls() {
-        return Boolean.parseBoolean(properties.getProperty(SECURE));
+        return saysTls(properties);
     }
 
     public boolean usesSasl() {

@@ -27,9 +27,10 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
         System.setProperty("sun.net.http.retryPost", "false"); // A repeated shed would close more connections.
     }
 
-    /** For a URL that the user has not named. */
+    /** For a URL that the user has not named. A local server without a plaintext port implies TLS for the other hosts. */
     static HttpRoute found(URI url, ClientSettings settings, boolean isLocal) {
-        return new HttpRoute(url, settings, isLocal, url.getScheme().equals("https") || !settings.wantsTls());
+        boolean needsTls = settings.wantsTls() || (settings.usesTls() && !isLocal);
+        return new HttpRoute(url, settings, isLocal, url.getScheme().equals("https") || !needsTls);
     }
 
     @Override

@@ -53,6 +53,18 @@ class MemberCommandTest {
     }
 
     @Test
+    void aServerWithoutAPolicyCannotJoinAnEnsembleThatEnforcesOne() throws Exception {
+        String policy = "accessPolicyFile="
+                + Files.writeString(folder.resolve("policy"), "mode enforce\ngrant / ip:127.0.0.1 cdrwa\nend");
+        Host first = first(OPEN + "\n" + policy);
+        Host open = new Host("");
+
+        assertThat(open.join(Exit.FAILED, first.toString())).contains("set accessPolicyFile");
+        assertThat(open.data).doesNotExist();
+        new Host(policy).join(Exit.OK, first.toString());
+    }
+
+    @Test
     void aMemberComesBackAtAnotherPlaceWithoutItsData() throws Exception {
         Host first = first(OPEN);
         Host old = new Host("");

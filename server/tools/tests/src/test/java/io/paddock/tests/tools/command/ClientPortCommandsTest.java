@@ -65,6 +65,15 @@ class ClientPortCommandsTest {
     }
 
     @Test
+    void anEmptySuperUserKeyDoesNotMatchACertificateWithoutASubject() throws Exception {
+        start(tls(), "X509AuthenticationProvider.superUser=");
+        String settings = certificate("app");
+        authority.keyStore("app.pem", TestAuthority.localhost(""));
+
+        assertThat(paddock("", "drain", settings)).startsWith("1 ").contains("only from a super user");
+    }
+
+    @Test
     void anAnonymousAndAnOrdinaryClientAreRefusedEachCommand() throws Exception {
         start("skipACL=yes");
         for (String credentials :
@@ -275,11 +284,11 @@ class ClientPortCommandsTest {
                 + stores("ssl.", "server");
     }
 
-    /** Returns the option for a client with this certificate. */
+    /** Returns the option for a client with this certificate. The space after {@code true} must not disable TLS. */
     private String certificate(String name) throws Exception {
         return "--client-configuration="
                 + Files.writeString(
-                        folder.resolve(name), "zookeeper.client.secure=true" + stores("zookeeper.ssl.", name));
+                        folder.resolve(name), "zookeeper.client.secure=true " + stores("zookeeper.ssl.", name));
     }
 
     private String stores(String prefix, String name) throws Exception {
