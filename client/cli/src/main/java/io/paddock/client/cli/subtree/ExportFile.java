@@ -8,6 +8,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -96,7 +97,14 @@ final class ExportFile implements AutoCloseable {
         bytes.getFD().sync();
         out.close();
         complete = true; // After a failed rename or fsync, close() must not append to it.
-        DurableFiles.rename(target, file);
+        try {
+            DurableFiles.rename(target, file);
+        } catch (IOException e) {
+            // A write-only directory cannot be opened for the fsync. The export is complete all the same.
+            if (!(e.getCause() instanceof AccessDeniedException)) {
+                throw e;
+            }
+        }
         if (earlier != null) {
             earlier.close();
             Files.deleteIfExists(part);

@@ -64,6 +64,19 @@ class ExportFileTest {
     }
 
     @Test
+    void anExportToAWriteOnlyDirectorySucceeds() throws IOException, CommandFailure {
+        assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"));
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("-wx------"));
+        try {
+            assumeTrue(!Files.isReadable(folder), "root can open every directory");
+            export(false, "/");
+        } finally {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        }
+        assertThat(Files.readString(file)).isEqualTo(HEADER.line() + node("/").line());
+    }
+
+    @Test
     void whatIsLeftOfAnInterruptedExportIsNeitherLostNorMixedUnasked() throws IOException, CommandFailure {
         interrupt("/", "/a");
         assertThatThrownBy(() -> ExportFile.open(file, HEADER, false, false))

@@ -31,6 +31,7 @@ final class Draft {
 
     private static final Set<Action> TOLERATED =
             Set.of(Action.EXISTS, Action.WATCH, Action.RESTORE_WATCH, Action.CREATE, Action.DELETE);
+    private static final Path RESERVED = Path.of("/zookeeper");
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\v\\x{fffd}]");
 
     private final List<Application> applications;
@@ -124,6 +125,8 @@ final class Draft {
             String reason = objection;
             if (UNPRINTABLE.matcher(line).find() || prefix.toString().endsWith("*")) {
                 reason = "a name has an unprintable character (?) or ends with *";
+            } else if (RESERVED.isPrefixOf(prefix) && permissions != Acl.READ) {
+                reason = "it can change quotas or the membership";
             } else if (reason == null && applications.stream().anyMatch(other -> shares(other, app, grantee))) {
                 reason = "another application has this identity too";
             }

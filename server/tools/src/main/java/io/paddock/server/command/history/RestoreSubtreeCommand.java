@@ -100,6 +100,11 @@ public final class RestoreSubtreeCommand implements Subcommand {
         if (counts.lacksNumbers()) {
             terminal.warn("Every znode in " + target + " may repeat its sequence numbers and versions, because the"
                     + " server runs an earlier release. Read its files with --dir.");
+        } else if (source instanceof BackupSource backup) {
+            terminal.warn("The backups end at zxid "
+                    + Zxid.toHex(backup.backups().get(0).lastZxid())
+                    + ". Sequence numbers and versions that were issued later in " + root
+                    + " can repeat. If there are any, take another backup and repeat the restore.");
         }
         return counts.refused() > 0 || counts.numberWarnings() > 0 || counts.lacksNumbers() ? Exit.WARNING : Exit.OK;
     }

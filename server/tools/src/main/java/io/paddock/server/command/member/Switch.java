@@ -28,7 +28,7 @@ final class Switch implements Subcommand {
     private static final long POLL_MS = 500;
 
     @Option(names = "--voters", paramLabel = "IDS", description = "The new voters, as in 4,5,6; the rest observe.")
-    String voters;
+    List<String> voters;
 
     @Option(names = "--group", paramLabel = "IDS", description = "One group of new voters; repeat it for each site.")
     List<String> groups;
@@ -50,7 +50,7 @@ final class Switch implements Subcommand {
         } else if (current.peers().stream().anyMatch(Peer::hasWildcard)) {
             throw new IOException("A server.N line has a wildcard address. Set its host name with reconfig first.");
         }
-        SwitchPlan plan = SwitchPlan.of(current, groups == null ? List.of(voters) : groups);
+        SwitchPlan plan = SwitchPlan.of(current, groups == null ? List.of(String.join(",", voters)) : groups);
         List<Long> needed = plan.target().voters();
         String outcome = "Nothing was changed.";
         try (MemberSession session = new MemberSession(servers.openSession(terminal))) {

@@ -79,6 +79,14 @@ class DraftTest {
     }
 
     @Test
+    void theOperatorDecidesOnWritesToQuotasAndTheMembership() {
+        saw(A, "/zookeeper/x", Action.CREATE);
+
+        assertThat(grants()).isEmpty();
+        assertThat(draft()).contains("# grant /zookeeper " + A + " cdrw ", "# Warning:");
+    }
+
+    @Test
     void namesStayText() {
         for (String text : List.of("\n", "\r", "\u0085", "\u2028", "\u202e", "\033[2J", "\ufffd", "\" ", " #", "é ")) {
             String name = "x" + text + "grant world:anyone cdrwa" + text + "end";

@@ -94,7 +94,7 @@ class TwoSitesTest {
 
             assertThat(run(0, "member switch --voters 2,3")).contains("Moving").doesNotContain("Preparing");
             assertThat(members().voters()).containsExactly(2L, 3L);
-            assertThat(run(0, "member switch --voters 3,2")).doesNotContain("Moving");
+            assertThat(run(0, "member switch --voters 3 --voters 2")).doesNotContain("Moving");
             run(0, "member switch --group 1 --group 2,3");
             assertThat(members().groups()).hasSize(2);
             run(0, "member switch --voters 1");
