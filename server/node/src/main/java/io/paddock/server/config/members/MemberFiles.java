@@ -89,7 +89,8 @@ public final class MemberFiles {
         // The new line may name a host that this server cannot bind, such as a service address.
         boolean losesWildcard = former != null && former.hasWildcard() && self != null && !self.hasWildcard();
         String listenOnAll = Keys.QUORUM_LISTEN_ON_ALL.name();
-        boolean hasOneVoter = members.voters().size() == 1;
+        // After a recovery, the default of standaloneEnabled would make the next start ignore the list.
+        boolean hasOneVoter = self != null && members.voters().size() == 1;
         String standalone = Keys.STANDALONE_ENABLED.name();
         Set<String> kept = new HashSet<>();
         String rest = PropertyLines.without(text, key -> {
