@@ -11,6 +11,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetData;
@@ -20,6 +21,7 @@ import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.TryRemove;
 import java.util.List;
 import java.util.Set;
@@ -97,6 +99,22 @@ class PolicyScenarioTest {
         tryEverything(Path.of("/missing"));
         tryEverything(LENT);
         assertThat(a.events).contains("NODE_DATA_CHANGED /apps/a/x");
+    }
+
+    @Test
+    void onlyItsOwnerClosesAResumedSessionWithAnEphemeral() {
+        Path lock = Path.of("/apps/a/lock");
+        a.send(TenantRequests.create(OpCode.CREATE, lock, CreateMode.EPHEMERAL));
+        tenants.settle();
+
+        for (Tenant closer : List.of(b, a)) {
+            assertThat(stage.has(stage.peer(1), lock.toString())).isTrue();
+            closer.resumeSessionOf(a, stage.peer(1));
+            closer.send(new Sync(Path.ROOT));
+            closer.send(new CloseSession());
+            stage.await("the connection is closed", () -> !closer.isConnected());
+        }
+        assertThat(stage.has(stage.peer(1), lock.toString())).isFalse();
     }
 
     @Test

@@ -116,6 +116,13 @@ final class Tenant implements SimSocket.Client {
         socket.write(out.toByteArray());
     }
 
+    /** Any client can do this, because a password follows from the session ID. */
+    void resumeSessionOf(Tenant owner, SimPeer peer) {
+        id = owner.id;
+        password = owner.password;
+        connect(peer);
+    }
+
     /** Returns the xid. */
     int send(ClientRequest body) {
         return send(body, null, null);

@@ -163,6 +163,8 @@ final class Handshakes {
         connection.stats().answered(OpCode.CREATE_SESSION, cxid, zxid, nowMs, 0);
         if (request.sessionId() == 0) {
             services.meter().sessionCreated();
+        } else {
+            connection.requests().markResumed();
         }
         if (bySession.put(id, connection) == null) {
             wakeFilter.addSession(id);

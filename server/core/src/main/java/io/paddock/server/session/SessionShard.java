@@ -136,6 +136,7 @@ public final class SessionShard {
         RequestOrder.Parts parts = new RequestOrder.Parts(
                 ready,
                 cursor,
+                policy,
                 new DeferredReads(nodes, grants, flow, work, limits, listener),
                 submissions,
                 new Responder(

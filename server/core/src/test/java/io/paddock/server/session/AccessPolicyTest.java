@@ -13,6 +13,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildrenPage;
@@ -118,6 +119,20 @@ class AccessPolicyTest {
 
         assertThat(client.error(new Reconfig(null, "1", null, -1))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(client.error(new RaiseVersions(Path.of("/other"), 5, 0))).isEqualTo(ErrorCode.NO_AUTH);
+    }
+
+    @Test
+    void aClientThatHangsUpDoesNotCloseAForeignSession() {
+        client.ok(Client.create("/apps/own/lock", 1));
+        policy = parse("enforce", "");
+        Client other = server.client().resume(client);
+        other.send(new CloseSession());
+        server.shard.onEndOfInput(other.connection);
+        other.disconnect();
+        server.settle();
+
+        policy = parse("enforce", OWN);
+        assertThat(server.connected().error(getData("/apps/own/lock"))).isEqualTo(ErrorCode.OK);
     }
 
     @Test

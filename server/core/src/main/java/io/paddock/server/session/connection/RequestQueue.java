@@ -62,8 +62,19 @@ public final class RequestQueue {
     /** The cache of {@link ClientGrants}; null without an access policy. */
     Subject subject;
 
+    private boolean resumed;
+
     RequestQueue(Credit credit) {
         this.credit = credit;
+    }
+
+    /** Returns true if another connection has created the session. */
+    public boolean isResumed() {
+        return resumed;
+    }
+
+    public void markResumed() {
+        resumed = true;
     }
 
     // Arriving.

@@ -72,6 +72,14 @@ public final class PolicyCheck {
     }
 
     public void onRequest(Request request) {
+        if (guard != null && request.type() == OpCode.CLOSE_SESSION) {
+            if (request.isWrite()
+                    && request.connection().requests().isResumed()
+                    && !clients.of(request).isUnrestricted()) {
+                request.setSubject(clients.subject(request.connection(), request.identities()));
+            }
+            return;
+        }
         ClientRequest body = request.body();
         if (guard == null || body == null || request.decision() != null) {
             return;
@@ -92,6 +100,23 @@ public final class PolicyCheck {
         } else if (!allowed && !NodeReads.serves(body)) {
             request.decide(ErrorCode.NO_AUTH, Request.ZXID_OF_TREE, false);
         }
+    }
+
+    /** Returns true for a request that must not be submitted before {@link #mayClose} has allowed it. */
+    static boolean isUncheckedClose(Request request) {
+        return request.type() == OpCode.CLOSE_SESSION && request.isWrite() && request.subject() != null;
+    }
+
+    /**
+     * A session's password follows from its ID, so any client can resume any session. Closing it would delete the owner's ephemeral znodes. Requires
+     * the tree lock.
+     */
+    boolean mayClose(Request close) {
+        Subject client = close.subject();
+        close.setSubject(null);
+        return tree.ephemeralsOf(close.connection().sessionId()).stream()
+                .allMatch(path ->
+                        client.enforced().allows(Action.CREATE, path) || guard.check(client, Action.DELETE, path));
     }
 
     private boolean checkParts(Subject client, List<ClientRequest> ops) {

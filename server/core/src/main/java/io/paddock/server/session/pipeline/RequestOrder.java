@@ -47,6 +47,7 @@ public final class RequestOrder {
     public record Parts(
             ReadyQueue ready,
             StreamCursor cursor,
+            PolicyCheck policy,
             DeferredReads deferredReads,
             Submissions submissions,
             Responder responder,
@@ -61,6 +62,7 @@ public final class RequestOrder {
 
     private final ReadyQueue ready;
     private final StreamCursor cursor;
+    private final PolicyCheck policy;
     private final DeferredReads deferredReads;
     private final Submissions submissions;
     private final Responder responder;
@@ -86,6 +88,7 @@ public final class RequestOrder {
             Consumer<Connection> close) {
         this.ready = parts.ready;
         this.cursor = parts.cursor;
+        this.policy = parts.policy;
         this.deferredReads = parts.deferredReads;
         this.submissions = parts.submissions;
         this.responder = parts.responder;
@@ -106,7 +109,7 @@ public final class RequestOrder {
         submissions.onRequest(request);
         connection.requests().receive(request);
         if (request.isLast()) {
-            if (request.type() == OpCode.CLOSE_SESSION) {
+            if (request.type() == OpCode.CLOSE_SESSION && !PolicyCheck.isUncheckedClose(request)) {
                 connection.closingFor(DisconnectCause.SESSION_CLOSED);
             }
             connection.moveTo(Connection.Phase.CLOSING);
@@ -117,7 +120,7 @@ public final class RequestOrder {
     /** The request has passed the throttle. If its connection has closed meanwhile, it is a write that still takes effect. */
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
-        if (connection.isDisconnected() && isLargeDelete(request)) {
+        if (connection.isDisconnected() && (isLargeDelete(request) || PolicyCheck.isUncheckedClose(request))) {
             connection.requests().markBroken();
         } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(request.heapBytes());
@@ -135,6 +138,8 @@ public final class RequestOrder {
             Request next = queue.firstWaiting();
             if (queue.firstInFlight() != null && isLargeDelete(next)) {
                 return; // It is dropped with the connection, and so are the writes after it.
+            } else if (PolicyCheck.isUncheckedClose(next)) {
+                return; // The session expires instead.
             } else if (next.isWrite() && fullDisk.excludes(next)) {
                 queue.refuseFirstWaiting(spaceError);
                 listener.writeRefusedForDisk();
@@ -159,7 +164,7 @@ public final class RequestOrder {
     public boolean needsTree(Connection connection) {
         Request due = connection.requests().due();
         if (due != null) {
-            return eagerAcls != null || !due.isWrite() || fullDisk.restricts(due);
+            return eagerAcls != null || !due.isWrite() || fullDisk.restricts(due) || PolicyCheck.isUncheckedClose(due);
         }
         Request first = connection.requests().firstWaiting();
         return first != null && !first.isWrite() && deferredReads.isCandidate(first);
@@ -202,6 +207,8 @@ public final class RequestOrder {
         Request next = queue.firstWaiting();
         if (next == null) {
             return false;
+        } else if (PolicyCheck.isUncheckedClose(next)) {
+            return due != null && tryCheckClose(next, holdsLock);
         } else if (next.isWrite() && lacksDiskSpace(next, due != null && holdsLock)) {
             return tryRefuse(next.connection(), due != null, holdsLock);
         } else if (next.isWrite() && maySubmit(next, queue)) {
@@ -219,6 +226,19 @@ public final class RequestOrder {
             flow.onHold(Hold.EARLIER_REQUEST);
         }
         return false;
+    }
+
+    private boolean tryCheckClose(Request request, boolean holdsLock) {
+        Connection connection = request.connection();
+        if (!holdsLock) {
+            ready.add(connection);
+        } else if (policy.mayClose(request)) {
+            connection.closingFor(DisconnectCause.SESSION_CLOSED);
+        } else {
+            connection.requests().refuseFirstWaiting(ErrorCode.NO_AUTH);
+            request.decide(ErrorCode.NO_AUTH, Request.ZXID_OF_TREE, true);
+        }
+        return holdsLock;
     }
 
     private boolean lacksDiskSpace(Request write, boolean mayAskTree) {
