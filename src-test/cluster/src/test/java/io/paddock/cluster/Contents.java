@@ -97,6 +97,13 @@ public final class Contents {
                 .toList();
     }
 
+    /** The same without {@code /zookeeper/quota}, whose stat records the restore. */
+    public static List<String> differenceAfterRestore(Map<String, String> before, Map<String, String> restored) {
+        return difference(before, restored).stream()
+                .filter(line -> !line.startsWith("/zookeeper/quota: "))
+                .toList();
+    }
+
     /** AssertJ compares each with each, which takes minutes for what a client writes while another waits. */
     public static void expectAll(List<String> acknowledged, Collection<String> shown) {
         Set<String> lost = new TreeSet<>(acknowledged);

@@ -66,7 +66,8 @@ class RestoredEnsembleTest {
 
             ensemble.start(LIMIT);
             for (long sid : ensemble.sids()) {
-                assertThat(Contents.of(ensemble, sid)).isEqualTo(wanted);
+                assertThat(Contents.differenceAfterRestore(wanted, Contents.of(ensemble, sid)))
+                        .isEmpty();
             }
             try (Client client = Client.open(ensemble.connectString())) {
                 client.blocking().create(NewNode.persistent("/app/after"));

@@ -64,7 +64,7 @@ final class Disaster {
     /**
      * Runs {@code paddock recover} on a stopped server, and returns whether it has finished.
      *
-     * @param crashAfter the power fails after so many changes of the disk; writing the member list is the last
+     * @param crashAfter the power fails after so many changes of the disk; writing the member list counts as one
      */
     boolean recover(SimPeer survivor, List<Long> voters, Collection<SimPeer> reachable, int crashAfter)
             throws IOException {

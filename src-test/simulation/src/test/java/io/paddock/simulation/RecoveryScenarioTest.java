@@ -108,6 +108,52 @@ class RecoveryScenarioTest {
         requireAllRecovered();
     }
 
+    /** Leaves that server stopped, with the snapshot of server 1 and no later epoch. */
+    private void fetchOnly(long sid) {
+        stage.boot(1, sid);
+        stage.await("the transfer", stage.peer(sid)::restores);
+        stage.await("its end", () -> !stage.peer(sid).restores());
+        peers.forEach(SimPeer::crash);
+        assertThat(disaster.isRecovered(stage.peer(sid))).isTrue();
+    }
+
+    @Test
+    void aStaleCopyAndALostDiskFormNoQuorum() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        fetchOnly(3);
+        stage.boot(1, 2);
+        stage.done(stage.session(stage.leaderOf(1, 2)).create("/kept"));
+        peers.forEach(SimPeer::crash);
+        stage.peer(2).wipe();
+        stage.boot(2, 3);
+        stage.pass(5_000);
+        assertThat(stage.peer(2).isBlank()).isTrue();
+        requireAllRecovered();
+        assertThat(peers).allMatch(peer -> stage.has(peer, "/kept"));
+    }
+
+    @Test
+    void copiesElectNoLeaderWhileTheSurvivorMayStillOffer() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        fetchOnly(2);
+        fetchOnly(3);
+        stage.boot(2, 3);
+        stage.pass(5_000);
+        assertThat(peers).noneMatch(SimPeer::serves);
+        requireAllRecovered();
+    }
+
+    @Test
+    void anOfferFromAnotherEnsembleEndsNoRole() throws IOException {
+        start(3, 0, 1);
+        String offer = "#recovered 5000 offered\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nversion=0";
+        stage.peer(2).hear(1, Notification.of(PeerState.LOOKING, new Vote(1, Zxid.of(5_000, 0), 5_001), 1, offer));
+        stage.pass(100);
+        assertThat(peers).allMatch(SimPeer::serves);
+    }
+
     @Test
     void anOldMajorityYieldsAndKeepsItsFiles() throws IOException {
         loseEnsemble();
@@ -127,6 +173,17 @@ class RecoveryScenarioTest {
         stage.boot(1, 2, 5);
         stage.pass(5_000);
         assertThat(peers.subList(0, 2)).noneMatch(disaster::isRecovered);
+    }
+
+    @Test
+    void aVoterWithTheOldListJoinsNoRecoveredLeader() throws IOException {
+        loseEnsemble();
+        recover(1, List.of(1L, 2L));
+        stage.peer(2).edit(stage.peer(1).ensemble());
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2);
+        stage.pass(5_000);
+        assertThat(disaster.isRecovered(stage.peer(3))).isFalse();
     }
 
     @Test

@@ -417,8 +417,11 @@ public final class Participation {
 
     private void onElected(long leader, boolean byOracle) {
         judgeWhoseDataTheseAre(leader);
-        if (leader == self.sid()) {
-
+        if (leader == self.sid() && fence.awaitsSurvivor()) {
+            become(new Looking(
+                    "the server on which paddock recover finished must lead first. Start it, or repeat the recovery",
+                    true));
+        } else if (leader == self.sid()) {
             Establishing establishing = new Establishing(self, byOracle, new ElectionView(), nowMs);
             become(establishing);
             become(establishing.begin(nowMs, world));

@@ -6,6 +6,7 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.EnsembleEffects;
@@ -24,7 +25,8 @@ import java.util.regex.Pattern;
  *   <li>No server has the recovery's epoch, or a later one, without the recovered history. So the usual order of epochs protects that history.
  *   <li>A recovered server names the epoch in its notifications. It connects to no older leader, and accepts no learner that claims older data.
  *   <li>An older server that hears of the epoch continues as a server without data. It writes no epoch until it has a snapshot.
- *   <li>Such servers cannot elect a leader. So a server with exactly the recovered snapshot offers it, in any role, until a leader has begun.
+ *   <li>Such servers cannot elect a leader. So the survivor offers its snapshot, in any role, until it accepts another epoch.
+ *   <li>Only the survivor can be the first leader. So nothing is committed while the offer stands, and a voter that has lost its disk may take it.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -45,12 +47,21 @@ final class RecoveryFence {
         this.history = self.history();
     }
 
+    /** The tool gives the survivor the epoch after the snapshot's. A copy has the snapshot's own epoch. */
     boolean offersSnapshot() {
         long epoch = history.recoveredEpoch();
         return epoch > 0
-                && history.currentEpoch() == epoch
+                && history.acceptedEpoch() == epoch + 1
+                && history.currentEpoch() == epoch + 1
                 && history.end() == Zxid.of(epoch, 0)
                 && !history.isBeingRewritten();
+    }
+
+    /** Whether this server has only a copy of the recovered snapshot, which the survivor may still offer. */
+    boolean awaitsSurvivor() {
+        return history.recoveredEpoch() > 0
+                && history.currentEpoch() == history.recoveredEpoch()
+                && self.quorums().voters().size() > 1;
     }
 
     Notification toSend(Notification n) {
@@ -69,14 +80,17 @@ final class RecoveryFence {
             members = members.substring(comment.end());
             long epoch = Long.parseLong(comment.group(1));
             boolean offers = comment.group(2) != null;
-            if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch()) && yieldsTo(from, offers, serves)) {
+            if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch())
+                    && yieldsTo(from, offers, serves)
+                    && !isForeign(members)) {
                 history.recoveredEpoch(epoch);
             }
             isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
         }
         // The election counts no observer, neither as a leader's follower nor as a rival.
         boolean hasLeader = n.state() == PeerState.LEADING || n.state() == PeerState.FOLLOWING;
-        PeerState state = hasLeader && isOld(n.vote().peerEpoch()) ? PeerState.OBSERVING : n.state();
+        PeerState state =
+                hasLeader && (isOld(n.vote().peerEpoch()) || needsNewList(n)) ? PeerState.OBSERVING : n.state();
         return new Received(new Notification(state, n.vote(), n.round(), n.version(), members), isOffer);
     }
 
@@ -93,15 +107,46 @@ final class RecoveryFence {
         return isInitialized ? offers && members.decidesWithout(self.sid()) : offers || !serves;
     }
 
+    /** Most ensembles use the same IDs, and a reused address can bring one's messages to another. Their lists then agree on no host. */
+    private boolean isForeign(String members) {
+        boolean differs = false;
+        try {
+            for (Peer theirs : EnsembleText.read(members).peers()) {
+                Peer ours = self.configuration().current().peer(theirs.sid());
+                if (ours != null && !ours.hasWildcard() && !theirs.hasWildcard()) {
+                    if (ours.addresses()
+                            .get(0)
+                            .host()
+                            .equalsIgnoreCase(theirs.addresses().get(0).host())) {
+                        return false;
+                    }
+                    differs = true;
+                }
+            }
+            return differs;
+        } catch (MalformedRecord unreadable) {
+            return true;
+        }
+    }
+
     boolean isOld(long epoch) {
         return history.recoveredEpoch() > 0 && epoch < history.recoveredEpoch();
     }
 
+    /** Whether this is an old voter that must take the sender's list before it may have the recovered data. */
+    private boolean needsNewList(Notification n) {
+        return history.isSuperseded()
+                && history.acceptedEpoch() > 0
+                && self.configuration().current().isVoter(self.sid())
+                && n.configuration() != null
+                && !isVoterOfSameList(n);
+    }
+
     /** Servers with the recovered snapshot and their old list could form a second quorum in a later epoch. */
-    boolean isVoterOfSameList(Notification offer) {
+    boolean isVoterOfSameList(Notification n) {
         Ensemble ours = self.configuration().current();
         try {
-            Ensemble theirs = EnsembleText.read(offer.configuration());
+            Ensemble theirs = EnsembleText.read(n.configuration());
             return ours.isVoter(self.sid())
                     && ours.voters().equals(theirs.voters())
                     && ours.groups().equals(theirs.groups())

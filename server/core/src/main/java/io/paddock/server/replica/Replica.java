@@ -365,9 +365,10 @@ public final class Replica {
         if (tree().lastZxid() >= given.lastZxid()) {
             given.endSessions(id -> !tree().sessions().containsKey(id));
         }
-        long known = Math.max(history.acceptedEpoch(), Zxid.epoch(Math.max(history.end(), given.lastZxid())));
+        long own = Math.max(history.acceptedEpoch(), Zxid.epoch(history.end()));
         long ageMs = given.newestTimeMs() == 0 ? 0 : time.wallMs() - given.newestTimeMs();
-        given.lastZxid(Zxid.of(EpochMargin.above(known, ageMs), 0));
+        long epoch = Math.max(EpochMargin.above(own, 0), EpochMargin.above(Zxid.epoch(given.lastZxid()), ageMs));
+        given.lastZxid(Zxid.of(epoch, 0));
         if (RecoveryMark.recoveredEpoch(given) < history.recoveredEpoch()) {
             RecoveryMark.markRecovered(given);
         }

@@ -27,7 +27,7 @@ record Backups(Path serverDirectory) {
         Files.writeString(directory.resolve("zoo.cfg"), "dataDir=" + setup.dataDir() + "\n");
         Programs.backup(directory, "restore", folder());
         try (ServerProcess server = setup.start()) {
-            assertThat(Contents.difference(contents, Contents.of(server)))
+            assertThat(Contents.differenceAfterRestore(contents, Contents.of(server)))
                     .as("how the restore of %s differs from the ensemble", folder())
                     .isEmpty();
         }

@@ -115,6 +115,8 @@ public final class QuorumRecovery {
         RecoveryMark.markRecovered(tree);
         List<Path> folders = new HistoryReplacement(disk, directories).replaceBy(tree, epoch, state.newestTimeMs());
         writer.write(members);
+        // This tells the survivor from the servers that copy its snapshot, and lets it win their election.
+        new EpochFiles(disk, directories.snapshots()).write(epoch + 1, epoch + 1);
         return folders;
     }
 }
