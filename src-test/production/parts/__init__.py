@@ -1,7 +1,7 @@
 """The parts of the check, in the order in which they run."""
 
 from part import Part
-from parts import access, securing
+from parts import access, recovery, securing, sites
 from parts import backups, clients, corruption, coverage, health, history, maintenance, membership, outages, performance, refusals, space
 
 PARTS: list[Part] = [
@@ -26,9 +26,10 @@ PARTS: list[Part] = [
     Part("corrupt-data", corruption.corrupt_data, ("stop", "inspect", "log"), "corrupt-data"),
     Part("server-down", outages.server_down, ("start",), "server-down", fails_requests=True),
     Part("repeated-elections", outages.repeated_elections, (), "repeated-elections", fails_requests=True),
-    Part("no-quorum", outages.no_quorum, (), "no-quorum#Diagnose quorum loss", ends_sessions=True),
+    Part("no-quorum", recovery.no_quorum, ("recover",), "no-quorum", ends_sessions=True),
     Part("restore", backups.restore_ensemble, ("backup",), ends_sessions=True),
     Part("coverage", lambda ensemble: coverage.nothing_is_left_out(ensemble, PARTS)),
     Part("access", access.confine_applications, ("access",), modes=("tls", "open"), layout=access.layout),
+    *sites.PARTS,
     Part("secure-ensemble", securing.four_restarts, ("access", "restart"), modes=("open",), layout=securing.layout),
 ]

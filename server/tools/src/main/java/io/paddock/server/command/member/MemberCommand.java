@@ -38,6 +38,7 @@ public final class MemberCommand implements Aliased {
                    zkMember.sh [--config <conf-dir>] join [--observer] [--id <number>] [--host <name>] \
             [--ports <quorum>:<election>] [--timeout <seconds>] <host:port>[,...]
                    zkMember.sh [--config <conf-dir>] leave
+                   zkMember.sh [--config <conf-dir>] switch {--voters <ids> | --group <ids> --group <ids>}
                    zkMember.sh [--config <conf-dir>] {transfer [<id>] | drain | undrain | shed <percent>} [--url <command URL>]
             """;
 
@@ -46,6 +47,7 @@ public final class MemberCommand implements Aliased {
               begin       make this standalone server the first member of an ensemble
               join        start this server and add it to the ensemble at <host:port>
               leave       remove this server from its ensemble and stop it
+              switch      make these members the voters, and the others observers
               transfer    make server <id>, or an up-to-date follower, the leader; run it on the leader
               drain       move the leadership and all clients away, and refuse client sessions
               undrain     accept client sessions again

@@ -1,5 +1,6 @@
 package io.paddock.server.command.status;
 
+import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
@@ -49,8 +50,11 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usag
                 : member.report().facts().release();
     }
 
+    /** A server that is not serving reports the end of its log, by which an operator chooses the survivor. */
     String zxid() {
-        return member.report().zxid() >= 0 ? Zxid.toHex(member.report().zxid()) : null;
+        HistoryReport history = member.isServing() ? null : member.report().history();
+        long zxid = history == null ? member.report().zxid() : history.end().zxid();
+        return zxid >= 0 ? Zxid.toHex(zxid) : null;
     }
 
     Long observerLagMs() {

@@ -1,0 +1,40 @@
+"""The whole runbook for a lost quorum."""
+
+import time
+
+from parts import outages
+from parts.health import HEALTHY
+from production import Ensemble
+from results import expect
+from runbook import Runbook
+
+
+def no_quorum(ensemble: Ensemble, runbook: Runbook) -> None:
+    """The survivor is behind, one server is replaced, and one returns with newer data."""
+    outages.no_quorum(ensemble, runbook)
+    survivor, replaced, returning = ensemble.servers
+    ensemble.load.await_progress()
+    runbook.run(survivor, "paddock stop")
+    ensemble.shell("create /app/lost-write", via=returning.name)
+    ensemble.kill(replaced.name)
+    ensemble.kill(returning.name)
+    loss_ns = time.monotonic_ns()
+
+    runbook.run(survivor, "paddock inspect").has("usable")
+    runbook.run(survivor, "--voters").has("can recur", "Nothing was changed")
+    runbook.run(survivor, "1,2,3 --apply")
+    runbook.run(survivor, "paddock start")
+    replaced.run("rm -r /var/lib/paddock/*")
+    runbook.run(replaced, "paddock init")
+    for host in (replaced, returning):
+        runbook.run(host, "paddock stop")
+        runbook.run(host, "--join", {"zk1.example.com:2181": ensemble.address(survivor.name)})
+        runbook.run(host, "paddock start")
+        ensemble.await_ready(survivor.name, host.name)
+
+    ensemble.load.await_progress()
+    runbook.run(survivor, "paddock status").has(HEALTHY)
+    ensemble.shell("ls /app", via=returning.name).has("values").lacks("lost-write")
+    returning.run("grep -rq lost-write /var/lib/paddock/version-2/before-restore-*")
+    report = ensemble.load.report(loss_ns)
+    expect({each.client for each in report.lost_sessions} == {each.client for each in report.writes}, f"An old session has resumed:\n{report}")
