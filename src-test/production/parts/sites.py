@@ -65,7 +65,8 @@ def fail_over(ensemble: Ensemble) -> float:
     start_ns = time.monotonic_ns()
     servers = ensemble.paddock("status --json", via="zk4", codes=(4,)).json()["servers"]
     survivor = max(servers, key=lambda server: int(server["zxid"] or "0", 16))
-    ensemble[f"zk{survivor['id']}"].run(manual.block(PAGE, "recover --voters"))
+    for line in manual.block(PAGE, "recover --voters").splitlines():
+        ensemble[f"zk{survivor['id']}"].run(line)
     ensemble.load.await_progress("standby")
     report = Load([ensemble["standby"]]).report(start_ns)
     seconds = (report.writes[0].ns - start_ns) / 1e9

@@ -1,9 +1,9 @@
 package io.paddock.server.command.status;
 
-import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.command.servers.Member;
+import io.paddock.server.zab.history.HistoryReport;
 
 /**
  * One server in the table. A method returns null if the value is unknown.

@@ -129,7 +129,9 @@ class TwoSitesTest {
         servers.remove(1).halt();
         servers.remove(3).halt();
         eventually(LIMIT, () -> assertThat(lagMs(2)).isGreaterThan(1_500));
-        assertThat(run(4, "status")).containsPattern("not serving +0x1").containsPattern("Observer lag: server 2 \\d+\\.\\d s, server 3 unknown\\.");
+        assertThat(run(4, "status"))
+                .containsPattern("not serving +0x1")
+                .containsPattern("Observer lag: server 2 \\d+\\.\\d s, server 3 unknown\\.");
         assertThat(run(4, "status --json")).containsPattern("\"observer_lag_ms\": ?\\d{4}");
         start(3);
         assertThat(lagMs(3)).isGreaterThan(1_000);
