@@ -56,6 +56,9 @@ final class SocketLink implements Located {
 
     private Connection connection;
 
+    /** Null without TLS, and until the connection has joined a shard. */
+    private RecordBoundaries records;
+
     /** Null until the first SASL step. */
     private ClientLogin login;
 
@@ -103,6 +106,7 @@ final class SocketLink implements Located {
     boolean tryJoinShard() {
         if (connection == null && loop.shard() != null) {
             shard = loop.shard();
+            records = context.pipeline().get(SslHandler.class) == null ? null : new RecordBoundaries(context);
             connection = shard.accept(this, initialIdentities());
         }
         return connection != null;
@@ -297,6 +301,9 @@ final class SocketLink implements Located {
     public void send(byte[] bytes, int from, int length) {
         for (int done = 0; done < length && !aborted; writes++) {
             int piece = Math.min(length - done, PIECE_BYTES_MAX);
+            if (records != null) {
+                piece = records.nextPiece(bytes, from + done, piece);
+            }
             context.write(
                     context.alloc().directBuffer(piece).writeBytes(bytes, from + done, piece), context.voidPromise());
             done += piece;
@@ -306,6 +313,9 @@ final class SocketLink implements Located {
     @Override
     public void flush() {
         context.flush();
+        if (records != null) {
+            records.onFlushed();
+        }
     }
 
     @Override

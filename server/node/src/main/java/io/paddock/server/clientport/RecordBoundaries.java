@@ -1,0 +1,41 @@
+package io.paddock.server.clientport;
+
+import io.netty.channel.ChannelHandlerContext;
+import java.nio.ByteBuffer;
+
+/**
+ * Starts a new TLS record for each frame, as ZooKeeper does. kazoo polls its socket after each frame, so it would see a second frame in the same record
+ * only after its next ping. Owned by the event loop.
+ */
+final class RecordBoundaries {
+
+    private final ChannelHandlerContext context;
+    private final SocketWrites socket;
+    private int restOfFrame;
+    private boolean hasUnflushedFrame;
+
+    RecordBoundaries(ChannelHandlerContext context) {
+        this.context = context;
+        this.socket = context.pipeline().get(SocketWrites.class);
+    }
+
+    /** Returns how many of these bytes the caller must write next. They must not end within the length field of a frame. */
+    int nextPiece(byte[] bytes, int from, int length) {
+        if (restOfFrame == 0) {
+            if (hasUnflushedFrame) {
+                socket.beginJoining();
+                context.flush(); // Netty ends the record here.
+            }
+            hasUnflushedFrame = true;
+            restOfFrame = Integer.BYTES + ByteBuffer.wrap(bytes).getInt(from);
+        }
+        int piece = Math.min(length, restOfFrame);
+        restOfFrame -= piece;
+        return piece;
+    }
+
+    void onFlushed() {
+        hasUnflushedFrame = false;
+        socket.endJoining();
+    }
+}
