@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The decisions and the file steps of {@code paddock recover}, which makes a stopped server's data the start of a new history (decision 0044).
+ * The decisions and the file steps of {@code paddock recover}, which makes a stopped server's data the start of a new history (decision 0043).
  *
  * <p>The snapshot comes before the member list, so a crash never leaves the old sessions under the new voters. A repeated recovery takes a new epoch,
  * because other servers may have fetched the first snapshot.
