@@ -46,6 +46,7 @@ class SpaceReportTest {
                 Watches and connections: 1.0 MB of 50.0 MB (2%)
                 Heap after GC: 64.0 MB of 256 MB (25%)
                 Disk: 5.0 GB of 10.0 GB (50%), 5.0 GB free, reserve 300 MB
+                Bytes: 20971520:104857600 1048576:52428800 67108864:268435456 5368709120:10737418240
                 """);
         assertThat(SpaceReport.of(metrics).rows()).noneMatch(SpaceReport.Row::isLow);
     }
