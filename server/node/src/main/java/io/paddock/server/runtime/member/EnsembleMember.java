@@ -57,7 +57,8 @@ final class EnsembleMember implements RunMode {
         RoleLog roleLog = new RoleLog(sid, election, parts.database().quarantineFolders(), System.nanoTime());
         RoleTimes times = new RoleTimes(replicaThread.counters(), System.nanoTime());
         this.storage = new MemberStorage(parts, self.history());
-        long dataAgeMs = recovered.newestTimeMs() == 0 ? 0 : parts.machine().clock().wallMs() - recovered.newestTimeMs();
+        long dataAgeMs =
+                recovered.newestTimeMs() == 0 ? 0 : parts.machine().clock().wallMs() - recovered.newestTimeMs();
         this.staleness = new Staleness(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), dataAgeMs);
         // The network has threads, so it comes after the steps that can fail.
         this.network = new PeerNetwork(parts, memory, times, storage::tryAccept);
