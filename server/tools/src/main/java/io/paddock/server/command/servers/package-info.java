@@ -1,5 +1,6 @@
 /**
- * How subcommands reach servers: the common options, the search for an ensemble's members, and a client for the AdminServer.
+ * How subcommands reach servers: the common options, the search for an ensemble's members, and a client that sends admin commands
+ * over the client port or HTTP.
  *
  * <p>Every wait has a time limit. Servers are queried in parallel, so that silent servers cost one timeout together.
  */
