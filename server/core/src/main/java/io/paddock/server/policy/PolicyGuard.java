@@ -16,7 +16,7 @@ public final class PolicyGuard {
         void onRefused(List<String> identities, Action action, Path path, boolean firstOfItsKind);
     }
 
-    /** {@code used} has all attempts since the start, and {@code refused} those that the current grants have refused. */
+    /** {@code used} has all attempts in audit mode since the start, and {@code refused} those that the current grants have refused. */
     public record Report(Observations.Table used, Observations.Table refused) {}
 
     private static final int NAMES_MAX = 8;
@@ -113,7 +113,7 @@ public final class PolicyGuard {
     }
 
     private void recordUse(Subject client, Action action, Path path, boolean sequential) {
-        if (!client.grants.isUnrestricted() && !Grants.isPublic(action, path)) {
+        if (!client.policy.isEnforced() && !client.grants.isUnrestricted() && !Grants.isPublic(action, path)) {
             if (client.used == null) {
                 client.used = used.trieOf(client.names);
             }

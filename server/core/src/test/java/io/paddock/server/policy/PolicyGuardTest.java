@@ -78,6 +78,16 @@ class PolicyGuardTest {
     }
 
     @Test
+    void anEnforcedPolicyRecordsOnlyRefusals() {
+        policy = PolicyParserTest.parse("mode enforce\ngrant /a ip:10.0.0.0/8 r\nend");
+        read(HOST, "/a");
+        read(HOST, "/b");
+
+        assertThat(guard.report().used().rows()).isEmpty();
+        assertThat(guard.report().refused().rows()).map(Observations.Row::path).containsExactly("/b");
+    }
+
+    @Test
     void newGrantsClearOnlyTheRefusals() {
         read(HOST, "/b");
         policy = PolicyParserTest.parse("mode audit\nend");

@@ -4,6 +4,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.policy.Subject;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.replica.stream.Answer;
@@ -41,6 +42,7 @@ public final class Request {
     private Answer answer;
     private DeferredRead deferred;
     private Subject subject;
+    private Grants allowedBy;
 
     public Request(
             Connection connection,
@@ -122,6 +124,15 @@ public final class Request {
 
     public void setSubject(Subject client) {
         subject = client;
+    }
+
+    /** The grants that allowed all of this read when it arrived, or null. */
+    public Grants allowedBy() {
+        return allowedBy;
+    }
+
+    public void setAllowedBy(Grants grants) {
+        allowedBy = grants;
     }
 
     public boolean isWrite() {

@@ -51,8 +51,10 @@ public final class PolicyCheck {
         this.guard = clients.guard();
     }
 
+    /** A read needs no second check while its client has the grants that allowed it. */
     Grants grantsOf(Request read) {
-        return clients.of(read);
+        Grants current = clients.of(read);
+        return current.equals(read.allowedBy()) ? Grants.ALL : current;
     }
 
     /** The transport checks new sockets, and reports them in audit mode. This also covers the console, and a reload during a TLS handshake. */
@@ -99,7 +101,14 @@ public final class PolicyCheck {
             request.markAsRefusedWrite();
         } else if (!allowed && !NodeReads.serves(body)) {
             request.decide(ErrorCode.NO_AUTH, Request.ZXID_OF_TREE, false);
+        } else if (allowed && isDecidedByItsPath(request.type())) {
+            request.setAllowedBy(client.enforced());
         }
+    }
+
+    /** The responses to other reads may be filtered or masked. */
+    private static boolean isDecidedByItsPath(OpCode op) {
+        return op == OpCode.GET_DATA || op == OpCode.EXISTS || op == OpCode.GET_CHILDREN || op == OpCode.GET_CHILDREN2;
     }
 
     /** Returns true for a request that must not be submitted before {@link #mayClose} has allowed it. */
