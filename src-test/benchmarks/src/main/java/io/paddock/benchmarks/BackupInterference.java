@@ -14,7 +14,6 @@ final class BackupInterference implements Workload {
 
     private static final int CLIENTS = 20;
     private static final int WRITTEN_LEAVES = 10_000;
-    private static final int ROUND_FACTOR = 5;
 
     @Override
     public String name() {
@@ -33,7 +32,7 @@ final class BackupInterference implements Workload {
                 server.start();
                 Work work = work(options.znodes());
                 try (Regulars writers = Regulars.of(Target.plain(server.port()), CLIENTS)) {
-                    long nanos = ROUND_FACTOR * options.roundNanos();
+                    long nanos = options.roundNanos();
                     askFor(writers, nanos, work); // Not counted: the virtual machine warms up.
                     double before = p99Millis(askFor(writers, nanos, work));
                     Process backup = PaddockScript.backup(options, server.directory())

@@ -156,6 +156,9 @@ public final class BenchedServer implements AutoCloseable {
         List<String> jvm = new ArrayList<>();
         jvm.add("-Xmx" + options.heap());
         jvm.addAll(options.jvm());
+        if (contender == Contender.OTHER) {
+            jvm.addAll(options.otherJvm());
+        }
         jvm.addAll(properties);
         jvm.add("-Xlog:gc:file=" + directory.resolve("gc.log"));
         if (contender == Contender.APACHE || contender.isFloor()) {

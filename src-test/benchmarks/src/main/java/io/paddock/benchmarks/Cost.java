@@ -10,7 +10,7 @@ record Cost(long nanos, long cpuNanos, long compilerNanos, double pausedMillis, 
 
     private static final Path TIMES = Path.of("/proc/stat");
     private static final int STEAL_COLUMN = 8;
-    private static final long TICK_NANOS = 10_000_000;
+    static final long TICK_NANOS = 10_000_000;
 
     static Cost soFar(List<BenchedServer> processes) throws IOException {
         long cpuNanos = 0;

@@ -1,39 +1,47 @@
 package io.paddock.benchmarks;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /**
  * One number of each server.
  *
  * @param work what the servers had to do
  * @param quantity what was measured, with its unit
- * @param apache NaN if there is none
- * @param paddock NaN if there is none
- * @param others of any contender; NaN if there is none
+ * @param samples the values of all rounds
  * @param aim null if the number is only for information
  */
-public record Figure(
-        String work, String quantity, double apache, double paddock, ToDoubleFunction<Contender> others, Aim aim) {
+public record Figure(String work, String quantity, Samples samples, Aim aim) {
+
+    double paddock() {
+        return samples.median(Contender.PADDOCK);
+    }
 
     double ratio() {
-        return paddock / apache;
+        return ratioTo(Contender.APACHE);
+    }
+
+    double ratioTo(Contender contender) {
+        return paddock() / samples.median(contender);
     }
 
     /** Empty without an aim. */
     String verdict() {
-        if (aim == null || Double.isNaN(aim.ofRatio() ? ratio() : paddock)) {
+        if (aim == null || Double.isNaN(aim.ofRatio() ? ratio() : paddock())) {
             return "";
         }
         return aim.isReachedBy(this) ? "reached" : "missed";
     }
 
-    /** Three digits that count. */
+    /** Rounds to three significant digits, and at most three decimals. */
     public static String number(double value) {
-        if (Double.isNaN(value)) {
+        if (!Double.isFinite(value)) {
             return "-";
         }
-        int decimals = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
-        return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+        BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(3));
+        double size = rounded.abs().doubleValue();
+        int decimals = size >= 100 || size == 0 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3;
+        return String.format(Locale.ROOT, "%,." + decimals + "f", rounded);
     }
 }

@@ -5,37 +5,46 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Figures as lines of text: aligned for a terminal, or as a table in Markdown. Owned by whoever fills it. */
 final class FigureTable {
 
-    private final List<Contender> others = new ArrayList<>(List.of(Contender.ECHO, Contender.FORCING));
-    private final List<String> head = new ArrayList<>(List.of("work", "figure", "Apache", "Paddock", "ratio"));
+    private final List<Contender> servers;
+    /** The servers by whose figures Paddock's are divided. */
+    private final List<Contender> baselines;
+
+    private final List<String> head = new ArrayList<>(List.of("work", "figure"));
     private final List<List<String>> rows = new ArrayList<>();
     private String lastWork = "";
 
     FigureTable() {
-        this(List.of());
+        this(Contender.REAL);
     }
 
     /** With a column for each of them. */
     FigureTable(List<Contender> servers) {
-        Stream.of(Contender.LOGGING, Contender.STORING, Contender.APPLYING, Contender.OTHER, Contender.POLICY)
-                .filter(servers::contains)
-                .forEach(others::add);
-        others.forEach(other -> head.add(other.name().toLowerCase(Locale.ROOT)));
+        this.servers = servers;
+        baselines = servers.contains(Contender.PADDOCK)
+                ? servers.stream().filter(server -> server != Contender.PADDOCK).toList()
+                : List.of();
+        servers.forEach(server -> head.add(title(server)));
+        baselines.forEach(server -> head.add("Paddock/" + title(server)));
         head.addAll(List.of("aim", ""));
     }
 
+    private static String title(Contender server) {
+        return switch (server) {
+            case APACHE -> "Apache";
+            case PADDOCK -> "Paddock";
+            default -> server.name().toLowerCase(Locale.ROOT);
+        };
+    }
+
     void add(Figure figure) {
-        List<String> row = new ArrayList<>(List.of(
-                figure.work().equals(lastWork) ? "" : figure.work(),
-                figure.quantity(),
-                Figure.number(figure.apache()),
-                Figure.number(figure.paddock()),
-                Figure.number(figure.ratio())));
-        others.forEach(other -> row.add(Figure.number(figure.others().applyAsDouble(other))));
+        List<String> row =
+                new ArrayList<>(List.of(figure.work().equals(lastWork) ? "" : figure.work(), figure.quantity()));
+        servers.forEach(server -> row.add(figure.samples().summary(server)));
+        baselines.forEach(server -> row.add(Figure.number(figure.ratioTo(server))));
         row.addAll(List.of(figure.aim() == null ? "" : figure.aim().toString(), figure.verdict()));
         rows.add(row);
         lastWork = figure.work();
@@ -49,12 +58,8 @@ final class FigureTable {
         return text.toString();
     }
 
-    /** The table for the manual: without the aims, and without the columns of servers that did not run. */
+    /** The table for the manual: without the aims. */
     String markdown() {
-        List<Integer> columns = IntStream.range(0, head.size() - 2)
-                .filter(column -> rows.stream().anyMatch(row -> !row.get(column).equals("-")))
-                .boxed()
-                .toList();
         List<List<String>> lines = new ArrayList<>(rows);
         lines.add(0, head);
         lines.add(
@@ -63,7 +68,7 @@ final class FigureTable {
                         .mapToObj(column -> isNumber(column) ? "--:" : "---")
                         .toList());
         return lines.stream()
-                .map(line -> columns.stream().map(line::get).collect(Collectors.joining(" | ", "| ", " |\n")))
+                .map(line -> "| " + String.join(" | ", line.subList(0, head.size() - 2)) + " |\n")
                 .collect(Collectors.joining());
     }
 

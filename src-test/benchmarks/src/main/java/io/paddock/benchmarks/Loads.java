@@ -5,7 +5,9 @@ import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Returns;
 import io.paddock.benchmarks.load.Swarm;
 import io.paddock.benchmarks.load.Work;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 
 /** The ways in which clients come. */
@@ -28,7 +30,20 @@ final class Loads {
     static Traffic.Load openLoop(Supplier<Work> work, int connections, int perSecond) {
         return (targets, nanos) -> {
             try (Loader loader = Loader.connect(targets, connections)) {
-                return loader.pace(work.get(), perSecond, nanos, () -> 0);
+                return loader.pace(work.get(), perSecond, nanos, request -> 0);
+            }
+        };
+    }
+
+    /** Seven reads for three writes, at a fixed rate. The latencies are those of the reads. */
+    static Traffic.Load readsAmongWrites(int connections, int perSecond) {
+        LongToIntFunction kind = request -> new SplittableRandom(request).nextInt(10) < 7 ? 0 : 1;
+        return (targets, nanos) -> {
+            Work[] kinds = {Requests.getData(), Requests.setData()};
+            long[] sent = new long[1];
+            try (Loader loader = Loader.connect(targets, connections)) {
+                return loader.pace(
+                        connection -> kinds[kind.applyAsInt(sent[0]++)].next(connection), perSecond, nanos, kind);
             }
         };
     }
@@ -48,7 +63,7 @@ final class Loads {
         return (targets, nanos) -> {
             try (Loader writer = Loader.connect(targets, 1)) {
                 CompletableFuture<Void> writes =
-                        Trial.meanwhile(() -> writer.pace(Requests.setData(), WRITES_PER_SECOND, nanos, () -> 0));
+                        Trial.meanwhile(() -> writer.pace(Requests.setData(), WRITES_PER_SECOND, nanos, request -> 0));
                 try {
                     return load.run(targets, nanos);
                 } finally {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param javaHomes the JDKs of both servers: everything is measured with one, then with the next
  * @param heap the largest heap of both servers, as {@code -Xmx} wants it
  * @param jvm further arguments for the virtual machines of both servers
+ * @param otherJvm further JVM arguments for {@link Contender#OTHER} only
  * @param znodes of the large trees
  * @param directory below which both servers keep their data
  * @param forceMs by which each force of a server takes longer
@@ -32,6 +33,7 @@ public record Options(
         List<Path> javaHomes,
         String heap,
         List<String> jvm,
+        List<String> otherJvm,
         int znodes,
         Path directory,
         double forceMs,
@@ -43,12 +45,13 @@ public record Options(
 
               --servers LIST   of apache, paddock, other (the build in -Dpaddock.other), policy (Paddock with 1,000 grants)
                                and the floors echo, forcing, logging, storing and applying, with commas (apache,paddock)
-              --seconds N      length of a round of load (2)
+              --seconds N      length of a round of load (10)
               --rounds N       rounds of each server, alternating; figures are medians (3)
               --warm N         seconds at most that a load is repeated uncounted, until Java's compilers are quiet (30)
               --java-home DIR  JDK of both servers (the one that runs this); if repeated, a table for each
               --heap SIZE      heap of both servers, as for -Xmx (1g)
               --jvm ARGUMENT   one more argument for both virtual machines; may be repeated
+              --other-jvm ARG  one more JVM argument for the server "other" only; may be repeated
               --znodes N       znodes of the large trees (1000000)
               --directory DIR  where both servers keep their data (a folder beside the classes of this program)
               --force-ms N     each force of a server takes so much longer, as on a slow disk; needs cc (0)
@@ -61,8 +64,9 @@ public record Options(
     public static Options parse(String[] args, Path defaultDirectory) {
         List<String> works = new ArrayList<>();
         List<String> jvm = new ArrayList<>();
+        List<String> otherJvm = new ArrayList<>();
         List<Contender> servers = Contender.REAL;
-        double seconds = 2;
+        double seconds = 10;
         int rounds = 3;
         double warmSeconds = 30;
         List<Path> javaHomes = new ArrayList<>();
@@ -84,6 +88,7 @@ public record Options(
                 case "--java-home" -> javaHomes.add(Path.of(value(args, ++i)).toAbsolutePath());
                 case "--heap" -> heap = value(args, ++i);
                 case "--jvm" -> jvm.add(value(args, ++i));
+                case "--other-jvm" -> otherJvm.add(value(args, ++i));
                 case "--znodes" -> znodes = Integer.parseInt(value(args, ++i));
                 case "--directory" -> directory = Path.of(value(args, ++i)).toAbsolutePath();
                 case "--force-ms" -> forceMs = Math.max(0, Double.parseDouble(value(args, ++i)));
@@ -119,6 +124,7 @@ public record Options(
                 List.copyOf(javaHomes),
                 heap,
                 jvm,
+                otherJvm,
                 znodes,
                 directory,
                 forceMs,
@@ -164,6 +170,7 @@ public record Options(
                         List.of(home),
                         heap,
                         jvm,
+                        otherJvm,
                         znodes,
                         directory,
                         forceMs,
@@ -174,6 +181,10 @@ public record Options(
     /** The first JDK. */
     Path javaHome() {
         return javaHomes.get(0);
+    }
+
+    long warmNanos() {
+        return (long) (warmSeconds * 1e9);
     }
 
     long roundNanos() {

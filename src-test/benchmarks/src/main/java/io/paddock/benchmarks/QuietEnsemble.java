@@ -56,9 +56,9 @@ final class QuietEnsemble implements Workload {
     private static void writeAndRest(Trial trial, String age, BenchedEnsemble ensemble) throws IOException {
         try (Loader writers =
                 Loader.connect(ensemble.targets(), ensemble.targets().size())) {
-            writers.pace(writes(), WRITES_PER_SECOND, NANOS, () -> 0);
+            writers.pace(writes(), WRITES_PER_SECOND, NANOS, request -> 0);
             ProcessUse before = ProcessUse.soFar(ensemble.members());
-            LoadResult result = writers.pace(writes(), WRITES_PER_SECOND, NANOS, () -> 0);
+            LoadResult result = writers.pace(writes(), WRITES_PER_SECOND, NANOS, request -> 0);
             note(trial, age + ", writes", ProcessUse.soFar(ensemble.members()).since(before));
             trial.note(age + ", writes: median latency, us", result.latencyMicros(50));
         }

@@ -99,8 +99,8 @@ final class QuietScales {
     /** The first half warms up. */
     private static void pace(Trial trial, String what, BenchedServer server, byte[] frame) throws IOException {
         try (Loader loader = Loader.connect(server.port(), 5)) {
-            loader.pace(connection -> frame, PER_SECOND, PACED_NANOS, () -> 0);
-            LoadResult result = loader.pace(connection -> frame, PER_SECOND, PACED_NANOS, () -> 0);
+            loader.pace(connection -> frame, PER_SECOND, PACED_NANOS, request -> 0);
+            LoadResult result = loader.pace(connection -> frame, PER_SECOND, PACED_NANOS, request -> 0);
             trial.note(what + ": p99, ms", result.latencyMicros(99) / 1e3);
             trial.note(what + ": p999, ms", result.latencyMicros(99.9) / 1e3);
         }

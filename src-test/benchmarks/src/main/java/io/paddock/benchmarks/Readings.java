@@ -17,6 +17,14 @@ final class Readings {
                 .add(contender, value);
     }
 
+    /** Call after the round's values are added. Adds the CPU use of other processes, and marks the values if it was too high. */
+    void endRound(Contender contender, double othersPercent) {
+        add(contender, OtherProcesses.ROW, othersPercent, null);
+        if (OtherProcesses.disturbs(othersPercent)) {
+            samples.values().forEach(values -> values.markDisturbedRound(contender));
+        }
+    }
+
     List<Figure> figures(String work) {
         List<Figure> figures = new ArrayList<>();
         samples.forEach((quantity, values) -> figures.add(values.figure(work, quantity.name(), quantity.aim())));

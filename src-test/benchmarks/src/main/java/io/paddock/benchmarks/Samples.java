@@ -10,6 +10,7 @@ import java.util.Map;
 final class Samples {
 
     private final Map<Contender, List<Double>> values = new EnumMap<>(Contender.class);
+    private final Map<Contender, Integer> disturbedRounds = new EnumMap<>(Contender.class);
 
     void add(Contender contender, double value) {
         values.computeIfAbsent(contender, key -> new ArrayList<>()).add(value);
@@ -26,7 +27,26 @@ final class Samples {
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
+    void markDisturbedRound(Contender contender) {
+        disturbedRounds.merge(contender, 1, Integer::sum);
+    }
+
+    /** Returns the median, the lowest and highest of several rounds, and a "!" for each disturbed round. */
+    String summary(Contender contender) {
+        double median = median(contender);
+        String text = Figure.number(median);
+        if (!Double.isFinite(median)) {
+            return text;
+        }
+        List<Double> rounds = values.get(contender);
+        if (rounds.size() > 1) {
+            text += " (" + Figure.number(Collections.min(rounds)) + " to " + Figure.number(Collections.max(rounds))
+                    + ")";
+        }
+        return text + "!".repeat(disturbedRounds.getOrDefault(contender, 0));
+    }
+
     Figure figure(String work, String quantity, Aim aim) {
-        return new Figure(work, quantity, median(Contender.APACHE), median(Contender.PADDOCK), this::median, aim);
+        return new Figure(work, quantity, this, aim);
     }
 }

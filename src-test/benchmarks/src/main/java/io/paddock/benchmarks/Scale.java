@@ -3,6 +3,7 @@ package io.paddock.benchmarks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Something at its usual size and at ten times that, on new servers each time: no figure should grow more than tenfold. */
 final class Scale implements Workload {
@@ -40,7 +41,7 @@ final class Scale implements Workload {
                     System.err.println(contender + " failed at " + each + ": " + failed.getMessage());
                 }
             }
-            figures.addAll(readings.figures(name() + " " + Figure.number(each)));
+            figures.addAll(readings.figures(String.format(Locale.ROOT, "%s %,d", name(), each)));
         }
         return figures;
     }

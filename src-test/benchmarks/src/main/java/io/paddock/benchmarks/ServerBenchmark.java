@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Runs workloads against Paddock and Apache ZooKeeper, and prints their figures as a table: see {@link Options#USAGE}. Progress
- * goes to the standard error output, with the figures of each workload: a run that is cut short is not lost.
+ * Runs workloads against Paddock and Apache ZooKeeper, and prints their figures as one table per workload, as soon as it ends:
+ * see {@link Options#USAGE}. Progress goes to the standard error output.
  */
 public final class ServerBenchmark {
 
@@ -47,28 +49,44 @@ public final class ServerBenchmark {
                 TrafficServers audited = TrafficServers.audited(options);
                 TrafficEnsembles ensembles = new TrafficEnsembles(options, false);
                 TrafficEnsembles encryptedEnsembles = new TrafficEnsembles(options, true)) {
-            FigureTable table = measure(
-                    chosen(options, Workloads.all(servers, encrypted, audited, ensembles, encryptedEnsembles)),
-                    options);
             System.out.println(Surroundings.of(options).sentence());
-            System.out.println();
-            System.out.println(options.markdown() ? table.markdown() : table.aligned());
+            System.out.println(
+                    "Each cell has the median (lowest to highest round), and a ! for each disturbed round.\n");
+            for (Workload workload :
+                    chosen(options, Workloads.all(servers, encrypted, audited, ensembles, encryptedEnsembles))) {
+                List<Figure> figures = measure(workload, options);
+                FigureTable table = new FigureTable(measuredIn(figures));
+                figures.forEach(table::add);
+                System.out.println(options.markdown() ? table.markdown() : table.aligned());
+            }
         }
     }
 
-    private static FigureTable measure(List<Workload> workloads, Options options) throws IOException {
-        FigureTable table = new FigureTable(options.servers());
-        for (Workload workload : workloads) {
-            long start = System.nanoTime();
-            System.err.print(workload.name() + " ... ");
-            List<Figure> figures = workload.measure(options);
-            figures.forEach(table::add);
-            System.err.printf("%.0f s%n", (System.nanoTime() - start) / 1e9);
-            FigureTable part = new FigureTable(options.servers());
-            figures.forEach(part::add);
-            System.err.println(part.aligned());
+    private static List<Figure> measure(Workload workload, Options options) throws IOException {
+        long start = System.nanoTime();
+        System.err.print(workload.name() + " ... ");
+        OtherProcesses others = OtherProcesses.outsideBenchmark();
+        List<Figure> figures = new ArrayList<>(workload.measure(options));
+        if (figures.stream().noneMatch(figure -> figure.quantity().equals(OtherProcesses.ROW))) {
+            double percent = others.percentOfCore();
+            Readings wholeWorkload = new Readings();
+            measuredIn(figures).forEach(server -> wholeWorkload.endRound(server, percent));
+            figures.addAll(wholeWorkload.figures(workload.name()));
         }
-        return table;
+        System.err.printf("%.0f s%n", (System.nanoTime() - start) / 1e9);
+        return figures;
+    }
+
+    private static List<Contender> measuredIn(List<Figure> figures) {
+        return Stream.of(Contender.values())
+                .filter(server -> figures.stream()
+                        .anyMatch(figure -> !Double.isNaN(figure.samples().median(server))))
+                .toList();
+    }
+
+    /** A prefix does not split a number: "setData-50x1" does not select "setData-50x16". */
+    private static boolean selects(String prefix, Workload workload) {
+        return workload.name().matches(Pattern.quote(prefix) + "(?!(?<=\\d)\\d).*");
     }
 
     private static List<Workload> chosen(Options options, List<Workload> all) {
@@ -76,7 +94,7 @@ public final class ServerBenchmark {
         if (options.works().isEmpty()) {
             chosen.removeIf(Scale.class::isInstance); // They want a larger heap.
         } else {
-            chosen.removeIf(workload -> options.works().stream().noneMatch(workload.name()::startsWith));
+            chosen.removeIf(workload -> options.works().stream().noneMatch(prefix -> selects(prefix, workload)));
         }
         return chosen;
     }

@@ -16,7 +16,7 @@ final class SnapshotInterference implements Workload {
     private static final int WRITTEN_LEAVES = 10_000;
 
     /** Rounds of other workloads are too short to see several snapshots. */
-    private static final int ROUND_FACTOR = 10;
+    private static final int ROUND_FACTOR = 2;
 
     @Override
     public String name() {
@@ -66,7 +66,7 @@ final class SnapshotInterference implements Workload {
         Work work = Requests.random(leaves, i -> Frames.setData(paths.leaf(i * stride), value));
         try (Loader loader = Loader.connect(server.port(), CONNECTIONS);
                 SnapshotPhase phase = new SnapshotPhase(server.pid())) {
-            loader.run(work, 1, 3 * options.roundNanos()); // Not counted: the virtual machine warms up.
+            loader.run(work, 1, options.roundNanos()); // Not counted: the virtual machine warms up.
             return loader.run(work, 1, ROUND_FACTOR * options.roundNanos(), phase);
         }
     }

@@ -32,10 +32,14 @@ final class Traffic implements Workload {
         LoadResult run(List<Target> targets, long nanos) throws IOException;
     }
 
-    /** A server is warm when its compilers have had less of its CPU time than this, in so many rounds in a row. */
+    /** A server is warm when its compilers have had less of its CPU time than this, in so many slices in a row. */
     private static final double QUIET_SHARE = 0.05;
 
-    private static final int QUIET_ROUNDS = 2;
+    private static final int QUIET_SLICES = 3;
+    private static final long WARM_SLICE_NANOS = 1_000_000_000;
+
+    /** Longer rounds of creates would fill the default heap. */
+    private static final long GROWING_NANOS_MAX = 2_000_000_000;
 
     private final Servers servers;
     private final String name;
@@ -74,11 +78,19 @@ final class Traffic implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Readings readings = new Readings();
         Map<Contender, Cost> costs = new EnumMap<>(Contender.class);
-        Rounds.alternate(servers.contenders(), 1, contender -> warm(contender, options));
+        long roundNanos = growsTheTree ? Math.min(options.roundNanos(), GROWING_NANOS_MAX) : options.roundNanos();
+        for (Contender contender : servers.contenders()) {
+            if (growsTheTree) {
+                load.run(servers.targets(contender), roundNanos);
+            } else {
+                warm(servers, contender, load, options.warmNanos());
+            }
+        }
         Rounds.alternate(servers.contenders(), options.rounds(), contender -> {
             List<Target> targets = servers.targets(contender);
+            OtherProcesses others = OtherProcesses.besides(servers.processes(contender));
             Cost before = Cost.soFar(servers.processes(contender));
-            LoadResult result = load.run(targets, options.roundNanos());
+            LoadResult result = load.run(targets, roundNanos);
             Cost cost = Cost.soFar(servers.processes(contender)).since(before);
             costs.merge(contender, cost, Cost::plus);
             readings.add(contender, "operations/s", result.perSecond(), aims.operations);
@@ -89,6 +101,7 @@ final class Traffic implements Workload {
             readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
             readings.add(contender, "load generator, % of a core", 100 * result.loaderShare(), null);
             readings.add(contender, "taken by the host, % of a core", 100.0 * cost.stolenNanos() / cost.nanos(), null);
+            readings.endRound(contender, others.percentOfCore());
         });
         // Of all rounds together: most have no collection.
         costs.forEach((contender, cost) ->
@@ -96,17 +109,17 @@ final class Traffic implements Workload {
         return readings.figures(name);
     }
 
-    /** Rounds that are not counted: one at least. */
-    private void warm(Contender contender, Options options) throws IOException {
+    /** Runs the load until the JIT compilers are quiet or the time is up. */
+    static void warm(Servers servers, Contender contender, Load load, long nanosMax) throws IOException {
         List<Target> targets = servers.targets(contender);
-        long endNanos = System.nanoTime() + (long) (options.warmSeconds() * 1e9);
+        long endNanos = System.nanoTime() + nanosMax;
         int quiet = 0;
-        do {
+        while (quiet < QUIET_SLICES && System.nanoTime() - endNanos < 0) {
             Cost before = Cost.soFar(servers.processes(contender));
-            load.run(targets, options.roundNanos());
+            load.run(targets, Math.min(nanosMax, WARM_SLICE_NANOS));
             double share =
                     Cost.soFar(servers.processes(contender)).since(before).compilerShare();
             quiet = share >= 0 && share < QUIET_SHARE ? quiet + 1 : 0;
-        } while (!growsTheTree && quiet < QUIET_ROUNDS && System.nanoTime() - endNanos < 0);
+        }
     }
 }

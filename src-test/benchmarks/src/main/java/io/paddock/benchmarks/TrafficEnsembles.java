@@ -70,7 +70,7 @@ final class TrafficEnsembles implements AutoCloseable {
             }
             ensemble.start();
             TrafficServers.fill(ensemble.leader(), TrafficServers.PATHS);
-            TrafficServers.warm(ensemble.targets(), WARM_NANOS);
+            TrafficServers.warm(ensemble.targets(), Math.min(WARM_NANOS, options.warmNanos()));
         }
         return ensemble;
     }

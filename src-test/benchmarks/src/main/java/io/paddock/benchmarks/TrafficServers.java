@@ -80,7 +80,7 @@ final class TrafficServers implements Servers, AutoCloseable {
             Target target = target(contender, server);
             server.start();
             fill(server, PATHS);
-            warm(List.of(target), WARM_NANOS);
+            warm(List.of(target), Math.min(WARM_NANOS, options.warmNanos()));
             targets.put(contender, target);
         }
         return server;

@@ -9,6 +9,9 @@ final class Workloads {
 
     private static final Aims NONE = new Aims(null, null, null);
 
+    /** Requests per second: about half of ZooKeeper's rate in mixed-50x16 on two cores. */
+    private static final int HALF_LOAD = Integer.getInteger("paddock.halfLoad", 30_000);
+
     private Workloads() {}
 
     /**
@@ -114,6 +117,7 @@ final class Workloads {
                 new Traffic(apart, "three-beside-lister", Neighbours.besideLister(loneWriter), NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
+                new FirstSeconds(leader.withoutFloors()),
                 new FollowerReturn(),
                 new QuietEnsemble());
     }
@@ -149,8 +153,9 @@ final class Workloads {
                 new Traffic(
                         servers,
                         "half-load",
-                        Loads.openLoop(Requests::mixed, 50, 30_000),
+                        Loads.openLoop(Requests::mixed, 50, HALF_LOAD),
                         new Aims(null, Aim.ratioAtMost(0.35), null)),
+                new Traffic(servers, "reads-at-half-load", Loads.readsAmongWrites(50, HALF_LOAD), NONE),
                 new Traffic(
                         servers,
                         "short-sessions",
@@ -175,6 +180,7 @@ final class Workloads {
                 new Traffic(servers.withoutFloors(), "ephemerals-of-prefix", Registrations.lists(), NONE),
                 new Traffic(servers.withoutFloors(), "shared-ephemerals-1x100", Registrations.betweenWrites(), NONE),
                 // These leave a larger tree behind.
+                new Traffic(servers, "set128B", () -> Requests.setData(128), 50, 16, NONE),
                 new Traffic(
                         servers,
                         "set1KB",

@@ -2,6 +2,7 @@ package io.paddock.benchmarks.large;
 
 import io.paddock.benchmarks.ClassArchive;
 import io.paddock.benchmarks.Contender;
+import io.paddock.benchmarks.OtherProcesses;
 import io.paddock.benchmarks.SnapshotPhase;
 import io.paddock.benchmarks.Surroundings;
 import io.paddock.benchmarks.large.Settings.Column;
@@ -52,12 +53,14 @@ public final class LargeTreeBenchmark {
             ClassArchive.make(column.contender(), column.options());
         }
         results.beginColumn(column.title());
+        OtherProcesses others = OtherProcesses.outsideBenchmark();
         try {
             if (column.isEnsemble()) {
                 EnsembleColumn.measure(settings, column, snapshots, results);
             } else {
                 SingleColumn.measure(settings, column, snapshots, results);
             }
+            results.put("Other processes during the whole column, % of a core", others.percentOfCore());
             return true;
         } catch (IOException | ClientException e) {
             results.note("The column is incomplete: " + e);

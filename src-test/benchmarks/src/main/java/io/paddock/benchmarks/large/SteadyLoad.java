@@ -1,5 +1,6 @@
 package io.paddock.benchmarks.large;
 
+import io.paddock.benchmarks.OtherProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,7 @@ final class SteadyLoad {
     static void measure(Settings settings, Writers writers, Snapshots snapshots, URI snapshotCommand, Results results)
             throws IOException, InterruptedException {
         TimeUnit.SECONDS.sleep(settings.warmSeconds());
+        OtherProcesses others = OtherProcesses.outsideBenchmark();
         writers.take();
         WriteStats without = new WriteStats();
         WriteStats during = new WriteStats();
@@ -45,5 +47,6 @@ final class SteadyLoad {
         results.put("Longest gap during a snapshot, ms", during.longestGapMillis());
         results.put("A forced snapshot takes, s", forcedSeconds);
         results.putCount("Failed writes in these periods", without.failed() + during.failed());
+        results.put("Other processes in these periods, % of a core", others.percentOfCore());
     }
 }

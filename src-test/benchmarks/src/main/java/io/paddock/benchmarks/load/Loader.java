@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongToIntFunction;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -76,8 +77,8 @@ public final class Loader implements AutoCloseable {
         return connections.size() == 1 ? run.blocking(connections.get(0)) : run.selecting();
     }
 
-    /** Sends for so long at a steady pace, whatever is answered. Latencies are kept apart by phase. */
-    public LoadResult pace(Work work, int perSecond, long nanos, IntSupplier phase) throws IOException {
+    /** Sends for so long at a steady pace, whatever is answered. Latencies are kept apart by the phase, 0 or 1, of the request's number. */
+    public LoadResult pace(Work work, int perSecond, long nanos, LongToIntFunction phase) throws IOException {
         return new OpenLoop(connections, perSecond, nanos, phase).run(work);
     }
 

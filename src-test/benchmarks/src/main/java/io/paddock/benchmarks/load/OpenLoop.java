@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntSupplier;
+import java.util.function.LongToIntFunction;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -21,12 +21,12 @@ final class OpenLoop {
     private final List<LoadConnection> connections;
     private final long intervalNanos;
     private final long count;
-    private final IntSupplier phase;
+    private final LongToIntFunction phase;
     private final Histogram[] latencies = {new Histogram(3), new Histogram(3)};
     private final long[] answered;
     private long start;
 
-    OpenLoop(List<LoadConnection> connections, int perSecond, long nanos, IntSupplier phase) {
+    OpenLoop(List<LoadConnection> connections, int perSecond, long nanos, LongToIntFunction phase) {
         this.connections = connections;
         this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.count = nanos / intervalNanos;
@@ -66,7 +66,7 @@ final class OpenLoop {
         connection.receive();
         return connection.takeReplies(sentNanos -> {
             long request = answered[index]++ * connections.size() + index;
-            latencies[phase.getAsInt()].recordValue(System.nanoTime() - due(request));
+            latencies[phase.applyAsInt(request)].recordValue(System.nanoTime() - due(request));
         });
     }
 

@@ -1,0 +1,88 @@
+package io.paddock.benchmarks;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Measures the CPU use of the processes that are not part of a measurement, from the moment of its creation. Kernel threads do not count,
+ * because they do the servers' I/O. A process that exits in the meantime does count, because Linux adds its time to its parent's.
+ */
+public final class OtherProcesses {
+
+    static final String ROW = "other processes, % of a core";
+
+    private static final double QUIET_PERCENT_MAX = 5;
+    private static final Path PROC = Path.of("/proc");
+
+    // Fields of /proc/PID/stat, counted from the one after the command's name.
+    private static final int FLAGS = 6;
+    private static final int UTIME = 11;
+    private static final int CSTIME = 14;
+    private static final long PF_KTHREAD = 0x0020_0000;
+
+    private final Supplier<List<Long>> measuredPids;
+    private final double startTicks;
+    private final long startNanos = System.nanoTime();
+
+    private OtherProcesses(Supplier<List<Long>> measuredPids) throws IOException {
+        this.measuredPids = measuredPids;
+        startTicks = ticks();
+    }
+
+    /** Counts all but this process and its descendants. */
+    public static OtherProcesses outsideBenchmark() throws IOException {
+        return new OtherProcesses(() ->
+                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList());
+    }
+
+    /** Counts all but this process and these servers, so it includes the servers that wait for their turn. */
+    static OtherProcesses besides(List<BenchedServer> servers) throws IOException {
+        return new OtherProcesses(() -> servers.stream().map(BenchedServer::pid).toList());
+    }
+
+    /** Returns the average so far, or NaN on other systems than Linux. */
+    public double percentOfCore() throws IOException {
+        return 100 * Math.max(0, ticks() - startTicks) * Cost.TICK_NANOS / (System.nanoTime() - startNanos);
+    }
+
+    static boolean disturbs(double percentOfCore) {
+        return percentOfCore > QUIET_PERCENT_MAX;
+    }
+
+    private double ticks() throws IOException {
+        if (!Files.exists(PROC.resolve("self/stat"))) {
+            return Double.NaN;
+        }
+        List<Long> measured = measuredPids.get();
+        double ticks = 0;
+        try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
+            for (Path process : processes) {
+                long pid = Long.parseLong(process.getFileName().toString());
+                if (pid != ProcessHandle.current().pid() && !measured.contains(pid)) {
+                    ticks += ticksOf(process);
+                }
+            }
+        }
+        return ticks;
+    }
+
+    private static double ticksOf(Path process) {
+        String stat;
+        try {
+            stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
+        } catch (IOException exited) {
+            return 0;
+        }
+        List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
+        return (Long.parseLong(fields.get(FLAGS)) & PF_KTHREAD) != 0
+                ? 0
+                : fields.subList(UTIME, CSTIME + 1).stream()
+                        .mapToDouble(Double::parseDouble)
+                        .sum();
+    }
+}
