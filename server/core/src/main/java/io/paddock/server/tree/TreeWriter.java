@@ -227,6 +227,7 @@ final class TreeWriter {
         znode.name(NO_DATA, 0, 0);
         znode.leftOut = false;
         znodes.replace(Znodes.ROOT, znode.pack());
+        znode.data(data); // The digest needs the data, and the pzxid of the new root.
         setDigest(Znodes.ROOT, znode.digest(NO_DATA, 0, 0, znodes.cversion(Znodes.ROOT), znodes.pzxid(Znodes.ROOT)));
         owned.add(znode.owner, Znodes.ROOT);
         dataSize += znode.dataLength - Znode.dataLength(bare);

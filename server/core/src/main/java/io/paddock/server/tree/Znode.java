@@ -113,6 +113,7 @@ final class Znode {
         aversion = aversion(packed);
     }
 
+    /** Also forgets the arrays of the name and the data. They can be a replaced znode and an old transaction, of megabytes each. */
     byte[] pack() {
         int flags = (dataIn != null ? DATA : 0)
                 | (aclId != AclTable.OPEN ? ACL : 0)
@@ -121,6 +122,8 @@ final class Znode {
                 | (aversion != 0 ? AVERSION : 0)
                 | (leftOut ? LEFT_OUT : 0);
         byte[] packed = withoutStat(flags, nameIn, nameFrom, nameLength, dataIn, dataFrom, dataLength);
+        nameIn = null;
+        dataIn = null;
         int at = fields(packed);
         BigEndian.setInt64(packed, at, czxid);
         BigEndian.setInt64(packed, at + 8, ctime);

@@ -30,6 +30,7 @@ import io.paddock.server.replica.Submission;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.replica.stream.ClientWrite;
+import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.ServingMode;
 import io.paddock.server.tree.Tree;
@@ -66,7 +67,7 @@ class DeferredReadsTest {
 
     /** Another event loop may keep the batch for seconds, and no limit counts the reads in it. */
     @Test
-    void aBatchDoesNotKeepTheReadsThatAreAnswered() {
+    void aBatchDoesNotKeepTheRequestsThatAreAnswered() {
         client.ok(Client.create("/a"));
         client.send(setData("/a", "first"));
         client.send(getData("/a"));
@@ -81,7 +82,9 @@ class DeferredReadsTest {
 
         assertThat(client.taken()).hasSize(3);
         assertThat(overtaking.readsBefore()).isEmpty();
-        assertThat(((ClientWrite) overtaking.origin()).readsBefore()).isEmpty();
+        ClientWrite write = (ClientWrite) overtaking.origin();
+        assertThat(write.readsBefore()).isEmpty();
+        assertThat(((Request) write.request()).body()).isNull();
     }
 
     @Test

@@ -43,7 +43,7 @@ class LargeRequestsTest {
                 directory,
                 Collections.nCopies(3, Installation.paddock()),
                 1,
-                setup -> setup.jvm("-Xmx" + HEAP_MIB + "m", "-XX:+UseG1GC")
+                setup -> setup.jvm("-Xmx" + HEAP_MIB + "m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1")
                         .property("jute.maxbuffer", "1000000000")
                         .config("forceSync", "no"))) {
             ensemble.start(LIMIT);

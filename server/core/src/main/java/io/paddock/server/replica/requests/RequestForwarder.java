@@ -1,8 +1,10 @@
 package io.paddock.server.replica.requests;
 
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.replica.connection.Resumption;
+import io.paddock.server.replica.stream.ClientWrite;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.wire.ForwardedRequest;
 import io.paddock.server.zab.wire.PacketType;
@@ -46,15 +48,26 @@ final class RequestForwarder {
     /** @param zxid of the packet: the fencing token of a write */
     QuorumPacket packet(WriteRequest request, long zxid) {
         scratch.clear();
-        ForwardedRequest.writeHeader(scratch, request.sessionId(), request.cxid(), opCode(request));
+        int expectedBytes = expectedBytes(request);
+        boolean huge = expectedBytes > SCRATCH_BYTES_KEPT;
+        WireOutput out = huge ? new WireOutput(expectedBytes) : scratch;
+        ForwardedRequest.writeHeader(out, request.sessionId(), request.cxid(), opCode(request));
         if (request.body() != null) {
-            request.body().write(scratch);
+            request.body().write(out);
         }
-        byte[] data = scratch.toByteArray();
+        // A copy of a huge request would need a second block of contiguous heap.
+        byte[] data = huge && out.size() == out.array().length ? out.array() : out.toByteArray();
         if (scratch.array().length > SCRATCH_BYTES_KEPT) {
             scratch.release();
         }
         return new QuorumPacket(PacketType.REQUEST.code(), zxid, data, request.identities());
+    }
+
+    /** The length of the packet's data if the body is encoded as the client sent it; 0 if that is unknown. */
+    private static int expectedBytes(WriteRequest request) {
+        return request.body() != null && request.origin() instanceof ClientWrite write
+                ? ForwardedRequest.HEADER_BYTES + write.frameBytes() - RequestHeader.BYTES
+                : 0;
     }
 
     /** A malformed write goes as an empty multi. Only for that type does every ZooKeeper leader make an error transaction with a new zxid. */

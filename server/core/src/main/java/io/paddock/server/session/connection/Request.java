@@ -27,7 +27,6 @@ public final class Request {
     private final Connection connection;
     private final int xid;
     private final OpCode type;
-    private final ClientRequest body;
     private final List<AuthId> identities;
     private final int frameBytes;
     private final long heapBytes;
@@ -36,6 +35,7 @@ public final class Request {
     /** Counted in the limit on large requests. An operator may change the threshold before the response. */
     private final boolean large;
 
+    private ClientRequest body;
     private boolean write;
     private boolean last;
     private Decision decision;
@@ -79,6 +79,11 @@ public final class Request {
     /** Returns null if the body is malformed. For a SASL step, this is the server's token. */
     public ClientRequest body() {
         return body;
+    }
+
+    /** Call when a write is finished. Its batch keeps it until every event loop has reached a later batch, and no limit counts it any more. */
+    public void releaseBody() {
+        body = null;
     }
 
     /** The identities that the connection had when the request arrived. */

@@ -433,6 +433,7 @@ public final class RequestOrder {
             return; // A sync that a later write has completed.
         } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(-write.heapBytes());
+            write.releaseBody();
             listener.replyStale();
             return;
         }
@@ -471,6 +472,7 @@ public final class RequestOrder {
                 return;
             }
             responder.write(write);
+            write.releaseBody();
         }
     }
 }

@@ -28,7 +28,7 @@ public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] byte
      */
     public static final int KEEPER_MULTI = 0x5041_0000 + 14;
 
-    private static final int HEADER_BYTES = 16;
+    public static final int HEADER_BYTES = 16;
 
     public ForwardedRequest(long sessionId, int cxid, int opCode, byte[] body) {
         this(sessionId, cxid, opCode, body, 0);
