@@ -76,7 +76,8 @@ if is_package_root; then
   # shellcheck source=server/src/deb/zkRoot.sh
   . "$ZOOKEEPER_PREFIX/bin/zkRoot.sh" || exit 1 # Only the package has this file.
 elif [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ] && [ -d "$ZOOCFGDIR" ] && [ ! -O "$ZOOCFGDIR" ]; then
-  zk_env_owner=$(stat -Lc %U "$ZOOCFGDIR") # An archive in the package's place gets only this check.
+  # shellcheck disable=SC2012 # GNU's and BSD's stat have different options.
+  zk_env_owner=$(ls -ldL "$ZOOCFGDIR" | { read -r _ _ owner _ && echo "$owner"; }) # An archive in the package's place gets only this check.
   echo "Error: root must not run this command, because $zk_env_owner can change $ZOOCFGDIR. Prefix it with: sudo -u $zk_env_owner" >&2
   exit 1
 else
@@ -131,6 +132,8 @@ find_java_version() {
   local line
   java_home=$(readlink -f "$JAVA" 2>/dev/null || printf '%s' "$JAVA")
   java_home=${java_home%/*}/..
+  # On macOS, /usr/bin/java only launches the JDK that this program names.
+  [ ! -x "$java_home/libexec/java_home" ] || java_home=$("$java_home/libexec/java_home" 2>/dev/null)
   java_version=
   java_build=
   java_vendor=

@@ -56,7 +56,7 @@ ask() {
 # The client port opens only after the data has loaded. Until then the server keeps its process id in this file.
 is_loading() {
   local pid
-  read -r pid _ 2>/dev/null <"$data_dir/paddock.loading" && [[ $pid =~ ^[0-9]+$ ]] && [ -d "/proc/$pid" ]
+  read -r pid _ 2>/dev/null <"$data_dir/paddock.loading" && [[ $pid =~ ^[0-9]+$ ]] && { [ -d "/proc/$pid" ] || kill -0 "$pid" 2>/dev/null; }
 }
 
 if [ "$state" = serving ]; then

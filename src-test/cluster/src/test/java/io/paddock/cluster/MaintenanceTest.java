@@ -11,6 +11,7 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -375,6 +376,8 @@ class MaintenanceTest {
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().remove("JAVA_TOOL_OPTIONS");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("PATH", Bash.searchPath());
         builder.environment().put("ZOO_CLASS_ARCHIVE", "off");
         builder.environment().put("CLIENT_JVMFLAGS", "-XX:TieredStopAtLevel=1 " + flags);
         Process process = builder.start();

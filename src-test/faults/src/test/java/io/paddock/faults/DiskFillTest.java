@@ -229,7 +229,7 @@ class DiskFillTest {
 
     private SmallDisk mount(String name, int sizeMb) throws IOException {
         SmallDisk disk = SmallDisk.mount(Files.createDirectories(directory.resolve(name)), sizeMb);
-        assumeThat(disk).as("a file system may be mounted").isNotNull();
+        assumeThat(disk).as("needs Linux and root, to mount a tmpfs").isNotNull();
         disks.add(disk);
         return disk;
     }

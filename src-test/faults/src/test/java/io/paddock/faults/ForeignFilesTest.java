@@ -77,7 +77,9 @@ class ForeignFilesTest {
         if (!Files.isWritable(files.get(0))) {
             return new String[0];
         }
-        assumeThat(Privileges.canBeGivenUp()).isTrue();
+        assumeThat(Privileges.canBeGivenUp())
+                .as("root needs setpriv to give up its privileges")
+                .isTrue();
         return Privileges.WITHOUT;
     }
 

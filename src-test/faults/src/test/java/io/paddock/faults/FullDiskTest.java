@@ -179,7 +179,7 @@ class FullDiskTest {
     private SmallDisk mount(int sizeMb) throws IOException {
         Path place = Files.createDirectory(directory.resolve("small"));
         SmallDisk disk = SmallDisk.mount(place, sizeMb);
-        assumeThat(disk).as("a file system may be mounted").isNotNull();
+        assumeThat(disk).as("needs Linux and root, to mount a tmpfs").isNotNull();
         return disk;
     }
 }

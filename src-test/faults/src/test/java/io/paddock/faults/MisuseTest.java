@@ -83,7 +83,9 @@ class MisuseTest {
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("r-xr-xr-x"));
         // The superuser may write anywhere, unless he gives that up.
         String[] wrapper = Files.isWritable(data) ? Privileges.WITHOUT : new String[0];
-        assumeThat(wrapper.length == 0 || Privileges.canBeGivenUp()).isTrue();
+        assumeThat(wrapper.length == 0 || Privileges.canBeGivenUp())
+                .as("root needs setpriv to give up its privileges")
+                .isTrue();
         try (ServerProcess server = Servers.quick(directory).wrappedIn(wrapper).prepared()) {
             assertThat(ends(server, UNABLE_TO_ACCESS_DATADIR).errors().get(0))
                     .contains("Cannot write to data directory " + data);

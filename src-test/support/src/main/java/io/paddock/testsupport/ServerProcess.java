@@ -154,7 +154,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private void signal(String name) throws IOException {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid()))
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid())
                 .inheritIO()
                 .start();
         if (kill.onExit().join().exitValue() != 0) {

@@ -38,7 +38,7 @@ class FileSystemLimitsTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void aRealFileSystemThatCannotForceItsDirectoriesIsKnownInTheLanguageOfThisProcess() {
         assertThatCode(() -> new FileDisk().forceDirectory(Path.of("/proc"))).doesNotThrowAnyException();
     }

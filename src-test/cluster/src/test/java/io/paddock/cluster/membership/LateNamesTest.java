@@ -7,6 +7,7 @@ import io.paddock.cluster.Quiet;
 import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Machine;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.network.Network;
@@ -108,6 +109,7 @@ class LateNamesTest {
     @CsvSource({"1, paddock paddock paddock", "3, apache paddock paddock"})
     void aMemberIsFoundWhenItsNameAppearsAndWhenItsNameComesToMeanAnotherAddress(long late, String kinds)
             throws Exception {
+        Machine.assumeAddress(ELSEWHERE);
         members(kinds);
         List<Long> others = ensemble.sids().stream().filter(sid -> sid != late).toList();
         for (long sid : others) {

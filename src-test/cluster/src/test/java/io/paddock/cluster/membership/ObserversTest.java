@@ -48,8 +48,7 @@ class ObserversTest {
                 () -> assertThat(ensemble.server(sid).ask("mntr").lines()).contains(name + "\t" + value));
     }
 
-    /** Each voter needs an address of its own, and other systems have one loopback address only. */
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
     @ParameterizedTest(name = "{0} leads")
     @CsvSource({"paddock", "apache"})
     void observersServeThroughAFollowerAndMoveToAnotherWhenItDies(String leader) throws Exception {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Quorum TLS and reconfig, where each server's own line says 0.0.0.0 and each certificate names only its own host. */
-@EnabledOnOs(OS.LINUX) // Other systems have only one loopback address.
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
 @Tag("long")
 class WildcardOwnLineTest {
 

@@ -58,14 +58,14 @@ class ExportFileTest {
 
     @Test
     void onlyItsOwnerMayReadAnExport() throws IOException, CommandFailure {
-        assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"));
+        assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "needs POSIX permissions");
         export(false, "/");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
     void anExportToAWriteOnlyDirectorySucceeds() throws IOException, CommandFailure {
-        assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"));
+        assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "needs POSIX permissions");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("-wx------"));
         try {
             assumeTrue(!Files.isReadable(folder), "root can open every directory");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console as people use it. Skipped on a machine without a browser. */
-@EnabledIf("hasBrowser")
+@EnabledIf(value = "hasBrowser", disabledReason = "needs Chromium or Chrome in /usr/bin")
 class ConsoleInBrowserTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -54,7 +54,7 @@ class ConsoleRolesTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX) // Each server needs its own loopback address.
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
     void aFollowerWithOnlyATlsPortIsAskedOverTls() throws Exception {
         TestAuthority authority = TestAuthority.in(directory.resolve("tls"));
         Path keys = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));

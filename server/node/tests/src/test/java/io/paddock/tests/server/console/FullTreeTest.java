@@ -104,7 +104,7 @@ class FullTreeTest {
     }
 
     @Test
-    @EnabledIf("hasBrowser")
+    @EnabledIf(value = "hasBrowser", disabledReason = "needs Chromium or Chrome in /usr/bin")
     void thePageShowsTheRestrictionAndPathsAsText(@TempDir Path directory) throws Exception {
         try (Browser browser = new Browser(directory.resolve("profile"))) {
             browser.open(server.url() + "#ensemble");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * down. {@code -Dconsole.pictures=DIRECTORY} saves screenshots. Skipped on a machine without a browser.
  */
 @Tag("long")
-@EnabledIf("hasBrowser")
+@EnabledIf(value = "hasBrowser", disabledReason = "needs Chromium or Chrome in /usr/bin")
 class IncidentInBrowserTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -53,7 +53,7 @@ class MemberBeansTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX) // Each voter needs a loopback address of its own.
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
     void anOperatorSendsAnObserverToAnotherMaster() throws IOException {
         String port = Integer.toString(FreePorts.one());
         try (TestEnsemble ensemble = TestEnsemble.in(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ssl.sslProvider=OPENSSL}, with the library that the distribution has for Linux. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the native TLS library for Linux")
 @Tag("long")
 class NativeEngineTest {
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,8 +37,8 @@ class AuthProviderExampleTest extends WithOneServer {
                         + server.port() + " || echo refused";
 
         Outcome outcome = paddock.run(
-                Map.of("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH")),
-                Path.of("bash"),
+                Map.of("PATH", System.getProperty("java.home") + "/bin:" + Bash.searchPath()),
+                Bash.executable(),
                 "-ec",
                 "cd \"$0\"\n" + commands + wrongToken,
                 paddock.home().toString());

@@ -41,7 +41,9 @@ class ClassArchiveTest {
     @BeforeEach
     void install() throws IOException {
         // Without an archive of its own a Java cannot make another.
-        assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")));
+        assumeTrue(
+                Files.exists(Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")),
+                "needs a JDK with a CDS archive");
         // Java 17 archives no class of a jar whose path has a blank.
         paddock = Installed.copyBelow(folder, "paddock");
         paddock.ignoreNice();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -44,7 +45,7 @@ class ContainerTest extends WithOneServer {
     @BeforeEach
     void giveVolumes() throws IOException {
         conf = Files.createDirectories(paddock.base().resolve("conf"));
-        environment.put("PATH", paddock.home().resolve("bin") + ":" + System.getenv("PATH"));
+        environment.put("PATH", paddock.home().resolve("bin") + ":" + Bash.searchPath());
         environment.put("TMPDIR", paddock.base().toString());
         environment.put("ZOO_CONF_DIR", conf.toString());
         environment.put("ZOO_DATA_DIR", paddock.base().resolve("data").toString());

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,10 @@ class ImageDefaultsTest extends WithOneServer {
         setMode(paddock.base(), "rwxr-xr-x");
         conf = Files.createDirectories(paddock.base().resolve("conf"));
         data = Files.createDirectories(paddock.base().resolve("data"));
-        environment.put("PATH", paddock.home().resolve("bin") + ":" + System.getenv("PATH"));
+        if (isRoot()) {
+            Machine.assumeProgram("setpriv");
+        }
+        environment.put("PATH", paddock.home().resolve("bin") + ":" + Bash.searchPath());
         environment.put("ZOO_CONF_DIR", conf.toString());
         environment.put("ZOO_DATA_DIR", data.toString());
         environment.put("ZOO_DATA_LOG_DIR", data.toString());
@@ -73,7 +78,8 @@ class ImageDefaultsTest extends WithOneServer {
     void rootTakesOverANewVolumeAndOnlyReadsAReadOnlyConfiguration() throws IOException {
         Path env = Path.of("/usr/bin/env");
         assumeTrue(
-                isRoot() && paddock.run(Map.of(), env, "unshare", "-m", "true").exitCode() == 0, "needs mounts");
+                isRoot() && paddock.run(Map.of(), env, "unshare", "-m", "true").exitCode() == 0,
+                "needs root and a mount namespace");
         Files.copy(server.file(), conf.resolve("zoo.cfg"));
         String script = "mount --bind \"$1\" \"$1\" && mount -o remount,bind,ro \"$1\" && \"$2\" zkServer.sh print-cmd";
         Outcome outcome =

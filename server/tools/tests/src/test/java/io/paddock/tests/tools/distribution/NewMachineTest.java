@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Installed.Configured;
 import io.paddock.tests.tools.scripts.Outcome;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class NewMachineTest {
         assertThat(printed.out()).contains(" -Dmine=1 ");
         assertThat(server.data()).isDirectory();
         assertThat(pidFile.getParent()).isDirectory();
-        serves(paddock.process(Map.of(), Path.of("/bin/bash"), "-c", "exec " + printed.out()));
+        serves(paddock.process(Map.of(), Bash.executable(), "-c", "exec " + printed.out()));
         assertThat(paddock.outFile(logs)).content().contains("Serving on port " + server.port());
     }
 

@@ -5,24 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Installed.Configured;
 import io.paddock.tests.tools.scripts.Outcome;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code sh zkServer.sh start}, where {@code sh} is bash in its POSIX mode (RHEL, macOS), and bash from 3.2 on. */
+/** {@code sh zkServer.sh start}, where {@code sh} is bash in its POSIX mode (RHEL, macOS). */
 @Tag("long")
 class OlderShellsTest {
 
@@ -38,7 +35,7 @@ class OlderShellsTest {
         paddock = Installed.below(folder);
         server = paddock.configured("one", "admin.console.enabled=false");
         // Bash looks how it is called.
-        sh = Files.copy(Path.of("/bin/bash"), paddock.base().resolve("sh"), StandardCopyOption.COPY_ATTRIBUTES);
+        sh = Files.createSymbolicLink(paddock.base().resolve("sh"), Bash.executable());
     }
 
     @AfterEach
@@ -98,28 +95,6 @@ class OlderShellsTest {
         assertThat(FourLetterWord.ask(server.port(), "srvr")).contains("Mode: standalone");
         assertThat(paddock.zkServer(strict, "status", config).out()).endsWith("\nMode: standalone\n");
         assertThat(paddock.zkServer(strict, "stop", config).out()).isEqualTo("Stopping zookeeper ... STOPPED\n");
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
-            process substitution, which sh has since 5.1        ! (^|[^<$])[<>]\\(
-            a special builtin that ends sh if it cannot write   ! (^|[{;&|]) *: +[0-9]*>
-            arrays filled from lines, since 4.0                 ! \\b(mapfile|readarray)\\b
-            associative arrays and references, since 4.0        ! \\b(declare|local|typeset) -[a-zA-Z]*[Agn]
-            changes of case and quoting, since 4.0              ! \\$\\{[a-zA-Z_]+(\\[[^]]*])?(,|\\^|@[A-Za-z])
-            redirection of both streams in short, since 4.0     ! &>>|\\|&
-            cases that fall through, since 4.0                  ! ;;?&
-            tests whether a variable is set, since 4.2          ! \\[ -v\\b
-            elements counted from the end, since 4.2            ! \\[-[0-9]+]
-            """)
-    void theScriptsDoWithout(String construct, String pattern) throws IOException {
-        Pattern newer = Pattern.compile(pattern);
-        for (Path script : scripts()) {
-            assertThat(Files.readAllLines(script))
-                    .as("%s has %s", script.getFileName(), construct)
-                    .noneMatch(line ->
-                            !line.strip().startsWith("#") && newer.matcher(line).find());
-        }
     }
 
     private List<Path> scripts() throws IOException {

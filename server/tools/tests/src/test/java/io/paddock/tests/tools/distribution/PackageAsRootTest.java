@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * As root, the scripts of the Debian package use nothing that the service's user controls. Here that user is {@code nobody}, and owns
  * {@code etc}, {@code log} and {@code lib}. The configuration {@code one} belongs to root.
  */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the GNU tools that the Debian package uses")
 class PackageAsRootTest extends WithOneServer {
 
     @BeforeEach

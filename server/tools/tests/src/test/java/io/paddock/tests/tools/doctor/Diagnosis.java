@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import java.io.ByteArrayOutputStream;
@@ -58,6 +59,7 @@ record Diagnosis(int exitCode, String output) {
                 .keySet()
                 .removeIf(name -> name.matches("ZOO.*|ZK_.*|.*JVMFLAGS|CLASSPATH|.*JAVA.*_OPTIONS"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("PATH", Bash.searchPath());
         builder.environment().putAll(environment);
         Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

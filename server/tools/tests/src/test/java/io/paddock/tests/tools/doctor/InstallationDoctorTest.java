@@ -10,6 +10,7 @@ import io.paddock.client.NewNode;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Machine;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
@@ -280,6 +281,7 @@ class InstallationDoctorTest {
 
     @Test
     void storesAreLoadedAndTheirCertificatesChecked() throws Exception {
+        Machine.assumeAddress("127.0.0.2");
         TestAuthority authority = TestAuthority.in(directory.resolve("tls"));
         Path expiring = authority.keyStore(
                 "server.p12",

@@ -130,7 +130,7 @@ class StartupDoctorTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void aDirectoryThatEvenRootCannotCreateIsABlocker() throws Exception {
         config("dataLogDir=/proc/paddock/log");
         assertFinds("blocker data .*Unable to create");

@@ -1,5 +1,6 @@
 package io.paddock.tests.tools.scripts;
 
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class Installed implements AutoCloseable {
         environment.put("SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         // Made in the background, beside whatever the test does next.
         environment.put("ZOO_CLASS_ARCHIVE", "off");
+        environment.put("PATH", Bash.searchPath());
         environment.put("USER", "operator");
         environment.put("LC_ALL", "C");
     }
@@ -77,7 +79,7 @@ public final class Installed implements AutoCloseable {
         Path nice = Files.createDirectories(base.resolve(".path")).resolve("nice");
         Files.writeString(nice, "#!/bin/sh\n[ \"$1\" = -n ] && shift 2 && exec \"$@\"\n");
         Files.setPosixFilePermissions(nice, PosixFilePermissions.fromString("rwxr-xr-x"));
-        environment.put("PATH", nice.getParent() + ":" + System.getenv("PATH"));
+        environment.put("PATH", nice.getParent() + ":" + Bash.searchPath());
     }
 
     /** The folder with {@code bin}, {@code conf} and {@code lib}. */

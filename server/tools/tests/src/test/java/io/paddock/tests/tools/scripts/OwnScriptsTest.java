@@ -2,6 +2,7 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class OwnScriptsTest extends WithOneServer {
                 exec "$JAVA" -cp "$CLASSPATH" $SERVER_JVMFLAGS org.apache.zookeeper.server.%s "$ZOOCFG"
                 """.formatted(main));
         Path shown = paddock.base().resolve("shown");
-        Process process = paddock.process(environment(), Path.of("/bin/bash"), script.toString())
+        Process process = paddock.process(environment(), Bash.executable(), script.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(shown.toFile())
                 .start();
@@ -155,7 +156,7 @@ class OwnScriptsTest extends WithOneServer {
         variables.putAll(changes);
         return paddock.run(
                 variables,
-                Path.of("/bin/bash"),
+                Bash.executable(),
                 "-c",
                 commands,
                 paddock.home().resolve("conf").toString());

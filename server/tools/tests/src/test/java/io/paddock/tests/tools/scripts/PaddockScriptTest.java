@@ -2,6 +2,7 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Bash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +156,7 @@ class PaddockScriptTest {
                 """;
         Outcome outcome = paddock.run(
                 Map.of(),
-                Path.of("/bin/bash"),
+                Bash.executable(),
                 "-c",
                 commands,
                 paddock.script("paddock").toString());

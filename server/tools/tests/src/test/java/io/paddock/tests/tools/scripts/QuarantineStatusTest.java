@@ -3,6 +3,7 @@ package io.paddock.tests.tools.scripts;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class QuarantineStatusTest extends WithOneServer {
         assertThat(zkServer("start").exitCode()).isZero();
         Outcome create = paddock.run(
                 Map.of(),
-                Path.of("bash"),
+                Bash.executable(),
                 "-c",
                 "printf 'create /a aaaaaaaa\\ncreate /b bbbbbbbb\\n' | \"$0\" -server 127.0.0.1:$1 -q -e",
                 paddock.script("zkCli.sh").toString(),

@@ -2,13 +2,14 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Machine;
 import io.paddock.testsupport.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +64,7 @@ class ScriptEnvironmentTest extends WithOneServer {
         assertThat(command.err()).isEqualTo(server.preamble());
         assertThat(command.out().lines()).hasSize(1);
         assertThat(command.out())
-                .startsWith(System.getProperty("java.home") + "/bin/java -Dzookeeper.log.dir=")
+                .startsWith(System.getProperty("java.home").replace(" ", "\\ ") + "/bin/java -Dzookeeper.log.dir=")
                 .contains("-Dzookeeper.log.file=zookeeper-operator-server-")
                 .contains(" -XX:+HeapDumpOnOutOfMemoryError -XX:OnOutOfMemoryError=kill\\ -9\\ %p ")
                 .contains(":/mine.jar -Xmx64m -Dserver=\\* -Dboth=2 "
@@ -257,11 +258,26 @@ class ScriptEnvironmentTest extends WithOneServer {
     @Test
     void withoutAnyJavaTheErrorSaysSo() throws IOException {
         Path tools = Files.createDirectories(paddock.base().resolve("tools"));
-        for (String tool : new String[] {"bash", "dirname", "readlink", "env"}) {
-            Files.copy(which(tool), tools.resolve(tool), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.createSymbolicLink(tools.resolve("bash"), Bash.executable());
+        for (String tool : new String[] {"dirname", "readlink", "env"}) {
+            Files.createSymbolicLink(tools.resolve(tool), Machine.assumeProgram(tool));
         }
         assertThat(paddock.zkServer(Map.of("JAVA_HOME", "", "PATH", tools.toString()), "version"))
                 .isEqualTo(new Outcome(1, "", "Error: JAVA_HOME is not set and java could not be found in PATH.\n"));
+    }
+
+    @Test
+    void theVersionOfJavaIsFoundBehindTheLauncherOfMacOs() throws IOException {
+        Path usr = paddock.base().resolve("usr");
+        Path jdk = Files.createDirectories(paddock.base().resolve("a jdk"));
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
+        for (Path program : List.of(usr.resolve("bin/java"), usr.resolve("libexec/java_home"))) {
+            Files.createDirectories(program.getParent());
+            Files.writeString(program, "#!/bin/sh\necho '" + jdk + "'\n");
+            assertThat(program.toFile().setExecutable(true)).isTrue();
+        }
+        Map<String, String> macOs = Map.of("JAVA_HOME", "", "PATH", usr + "/bin:" + Bash.searchPath());
+        assertThat(paddock.zkServer(macOs, "print-cmd").out()).contains(" --enable-native-access=ALL-UNNAMED ");
     }
 
     @Test
@@ -285,16 +301,6 @@ class ScriptEnvironmentTest extends WithOneServer {
         assertThat(paddock.zkServer(strict, "start", config).out()).isEqualTo("Starting zookeeper ... STARTED\n");
         assertThat(paddock.zkServer(strict, "print-cmd", config).out())
                 .contains(" -Dzookeeper.datadir.autocreate=false ");
-    }
-
-    private static Path which(String tool) {
-        for (String directory : System.getenv("PATH").split(":")) {
-            Path file = Path.of(directory, tool);
-            if (Files.isExecutable(file)) {
-                return file;
-            }
-        }
-        throw new AssertionError("no " + tool + " in PATH");
     }
 
     @Test

@@ -182,11 +182,7 @@ class ToolkitScriptsTest {
     }
 
     private static Path testClasses() {
-        return Path.of(ToolOnManyFiles.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath());
+        return Installation.repository().resolve("server/tools/tests/target/test-classes");
     }
 
     private static String comparable(Path output) throws IOException {

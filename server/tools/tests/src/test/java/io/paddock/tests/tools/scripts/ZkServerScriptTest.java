@@ -3,6 +3,7 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed.Configured;
+import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
@@ -28,7 +29,7 @@ class ZkServerScriptTest extends WithOneServer {
         Configured withConsole = paddock.configured("console", "admin.serverPort=0");
         String merged = paddock.run(
                         Map.of(),
-                        Path.of("bash"),
+                        Bash.executable(),
                         "-c",
                         "\"$0\" start \"$1\" 2>&1",
                         paddock.script("zkServer.sh").toString(),
