@@ -102,6 +102,11 @@ STEPS = [
         Step(f"production-{mode}", f"{BUILD} && src-test/production/check --mode {mode}", ("src-test/production/", "docs/"), root=True)
         for mode in ("tls", "kerberos")
     ),
+    Step(
+        "speed",
+        f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {RELEASES[-1]}",
+        ("src-test/benchmarks/",),
+    ),
     Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
     maven("large-console", "server/node/tests", "ConsoleMillionChildren", "-Dconsole.million=true", programs=BROWSER),
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),

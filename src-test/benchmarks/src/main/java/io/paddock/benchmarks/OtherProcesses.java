@@ -6,7 +6,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Measures the CPU use of the processes that are not part of a measurement, from the moment of its creation. Kernel threads do not count,
@@ -25,24 +24,16 @@ public final class OtherProcesses {
     private static final int CSTIME = 14;
     private static final long PF_KTHREAD = 0x0020_0000;
 
-    private final Supplier<List<Long>> measuredPids;
     private final double startTicks;
     private final long startNanos = System.nanoTime();
 
-    private OtherProcesses(Supplier<List<Long>> measuredPids) throws IOException {
-        this.measuredPids = measuredPids;
+    private OtherProcesses() throws IOException {
         startTicks = ticks();
     }
 
     /** Counts all but this process and its descendants. */
     public static OtherProcesses outsideBenchmark() throws IOException {
-        return new OtherProcesses(() ->
-                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList());
-    }
-
-    /** Counts all but this process and these servers, so it includes the servers that wait for their turn. */
-    static OtherProcesses besides(List<BenchedServer> servers) throws IOException {
-        return new OtherProcesses(() -> servers.stream().map(BenchedServer::pid).toList());
+        return new OtherProcesses();
     }
 
     /** Returns the average so far, or NaN on other systems than Linux. */
@@ -54,11 +45,12 @@ public final class OtherProcesses {
         return percentOfCore > QUIET_PERCENT_MAX;
     }
 
-    private double ticks() throws IOException {
+    private static double ticks() throws IOException {
         if (!Files.exists(PROC.resolve("self/stat"))) {
             return Double.NaN;
         }
-        List<Long> measured = measuredPids.get();
+        List<Long> measured =
+                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList();
         double ticks = 0;
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
             for (Path process : processes) {

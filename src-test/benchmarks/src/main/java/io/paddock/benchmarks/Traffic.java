@@ -4,6 +4,7 @@ import io.paddock.benchmarks.load.LoadResult;
 import io.paddock.benchmarks.load.Target;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,8 @@ final class Traffic implements Workload {
         }
         Rounds.alternate(servers.contenders(), options.rounds(), contender -> {
             List<Target> targets = servers.targets(contender);
-            OtherProcesses others = OtherProcesses.besides(servers.processes(contender));
+            OtherProcesses others = OtherProcesses.outsideBenchmark();
+            long waitingBefore = waitingCpuNanos(servers.processes(contender));
             Cost before = Cost.soFar(servers.processes(contender));
             LoadResult result = load.run(targets, roundNanos);
             Cost cost = Cost.soFar(servers.processes(contender)).since(before);
@@ -101,12 +103,24 @@ final class Traffic implements Workload {
             readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
             readings.add(contender, "load generator, % of a core", 100 * result.loaderShare(), null);
             readings.add(contender, "taken by the host, % of a core", 100.0 * cost.stolenNanos() / cost.nanos(), null);
+            long waiting = waitingCpuNanos(servers.processes(contender)) - waitingBefore;
+            readings.add(contender, "waiting servers, % of a core", 100.0 * waiting / cost.nanos(), null);
             readings.endRound(contender, others.percentOfCore());
         });
         // Of all rounds together: most have no collection.
         costs.forEach((contender, cost) ->
                 readings.add(contender, "GC pauses, ms/s", cost.pausedMillisPerSecond(), aims.pauses));
         return readings.figures(name);
+    }
+
+    /** Returns the CPU time so far of the servers that wait for their turn. */
+    private static long waitingCpuNanos(List<BenchedServer> measured) {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> measured.stream().noneMatch(server -> server.pid() == child.pid()))
+                .mapToLong(child ->
+                        child.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
+                .sum();
     }
 
     /** Runs the load until the JIT compilers are quiet or the time is up. */

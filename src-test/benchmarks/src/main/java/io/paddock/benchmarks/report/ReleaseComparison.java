@@ -1,0 +1,52 @@
+package io.paddock.benchmarks.report;
+
+import io.paddock.benchmarks.Figure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Judges a run with {@code --servers paddock,other}. Exits with 1 if this build is slower, and with 2 if the machine was too busy to tell. */
+public final class ReleaseComparison {
+    private static final double RATIO_MIN = 0.9;
+
+    private enum Verdict {
+        PASSED,
+        SLOWER,
+        DISTURBED
+    }
+
+    private ReleaseComparison() {}
+
+    public static void main(String[] args) throws IOException {
+        if (args.length != 1) {
+            System.err.println("Usage: ReleaseComparison RESULTS");
+            System.exit(2);
+        }
+        Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);
+        Rates.read(Path.of(args[0]), "other").forEach((workload, rates) -> {
+            Verdict verdict = judge(rates);
+            verdicts.add(verdict);
+            System.out.println(
+                    verdict + " " + workload + ": " + Figure.number(rates.ratio()) + " x the release's rate");
+        });
+        if (verdicts.contains(Verdict.SLOWER)) {
+            System.exit(1);
+        }
+        if (verdicts.contains(Verdict.DISTURBED)) {
+            System.err.println("Error: other processes disturbed the comparison; run it again on an idle machine");
+            System.exit(2);
+        }
+    }
+
+    private static Verdict judge(Rates rates) {
+        int disturbed =
+                Math.max(rates.paddock().disturbedRounds(), rates.baseline().disturbedRounds());
+        boolean loses = rates.ratio() < RATIO_MIN;
+        // One disturbed round hardly moves a median, but it widens the spread and could hide a loss.
+        if (disturbed > (loses ? 0 : 1)) {
+            return Verdict.DISTURBED;
+        }
+        return loses && rates.paddock().highest() < rates.baseline().lowest() ? Verdict.SLOWER : Verdict.PASSED;
+    }
+}
