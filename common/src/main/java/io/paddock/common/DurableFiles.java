@@ -1,6 +1,5 @@
 package io.paddock.common;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,9 +9,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.List;
 import java.util.Set;
 
 /** Replaces files so that a crash leaves either the old or the new content. The change is on disk when a method returns. Not public API. */
@@ -24,7 +26,7 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     /**
-     * Creates or replaces a file, which must have one writer at a time. The file keeps its mode, and its owner and group as far as this user may
+     * Creates or replaces a file, which must have one writer at a time. The file keeps its mode or ACL, and its owner and group as far as this user may
      * assign them. A symbolic link stays and its target is replaced, unless the target's directory is read-only, as a mounted ConfigMap is.
      */
     public static void replace(Path file, byte[] content) throws IOException {
@@ -38,7 +40,7 @@ public final class DurableFiles {
 
     /** Gives a file its final name in the same directory. The caller has synced its content. */
     public static void rename(Path draft, Path file) throws IOException {
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        BusyFiles.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         Path directory = file.toAbsolutePath().getParent();
         try {
             syncDirectory(directory);
@@ -54,7 +56,7 @@ public final class DurableFiles {
 
     /** Does nothing on Windows, which cannot open a directory. */
     public static void syncDirectory(Path directory) throws IOException {
-        if (File.separatorChar == '/') {
+        if (!Platform.WINDOWS) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
             }
@@ -70,13 +72,13 @@ public final class DurableFiles {
         Path target = followLinks(file.toAbsolutePath());
         Path draft = target.resolveSibling(target.getFileName() + ".tmp");
         boolean hasModel = Files.exists(model);
-        Files.deleteIfExists(draft); // What a crash has left may be read-only.
+        BusyFiles.deleteIfExists(draft); // What a crash has left may be read-only.
         try {
             // The content may hold passwords, so the draft is private until it has its final mode.
             try (FileChannel out = FileChannel.open(
                     draft,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    hasModel ? PrivateFiles.fileAttributes(draft) : new FileAttribute<?>[0])) {
+                    hasModel ? draftAttributes(draft, model) : new FileAttribute<?>[0])) {
                 ByteBuffer bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) {
                     out.write(bytes);
@@ -90,8 +92,14 @@ public final class DurableFiles {
             }
             rename(draft, target);
         } finally {
-            Files.deleteIfExists(draft);
+            BusyFiles.deleteIfExists(draft);
         }
+    }
+
+    private static FileAttribute<?>[] draftAttributes(Path draft, Path model) throws IOException {
+        AclFileAttributeView view = Files.getFileAttributeView(model, AclFileAttributeView.class);
+        List<AclEntry> acl = view == null ? List.of() : view.getAcl();
+        return acl.isEmpty() ? PrivateFiles.fileAttributes(draft) : new FileAttribute<?>[] {new WindowsAcl(acl)};
     }
 
     private static Path followLinks(Path file) throws IOException {

@@ -3,14 +3,21 @@ package io.paddock.common;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Creates files and directories that only their owner can read, for znode data and secrets. The permissions are part of the
- * call that creates the file: another user could open it before a later {@code chmod}. A file system without POSIX permissions
- * applies its own defaults.
+ * call that creates the file: another user could open it before a later {@code chmod}. On Windows they are an ACL for the
+ * current user. A file system without permissions applies its own defaults.
  */
 public final class PrivateFiles {
 
@@ -22,8 +29,12 @@ public final class PrivateFiles {
     }
 
     /** Returns the attributes for a call that creates and opens a private file in one step. */
-    public static FileAttribute<?>[] fileAttributes(Path file) {
-        return attributes(file, "rw-------");
+    public static FileAttribute<?>[] fileAttributes(Path file) throws IOException {
+        return attributes(file, false);
+    }
+
+    public static FileAttribute<?>[] directoryAttributes(Path directory) throws IOException {
+        return attributes(directory, true);
     }
 
     /** Creates a directory with mode 700 unless it exists. Missing parents get the default mode. */
@@ -34,15 +45,35 @@ public final class PrivateFiles {
         }
         return Files.isDirectory(directory)
                 ? directory
-                : Files.createDirectories(directory, attributes(directory, "rwx------"));
+                : Files.createDirectories(directory, directoryAttributes(directory));
     }
 
-    private static FileAttribute<?>[] attributes(Path path, String permissions) {
+    /** Changes the owner of a private file or directory, without following a link. */
+    public static void giveTo(Path path, UserPrincipal owner) throws IOException {
+        FileOwnerAttributeView view =
+                Files.getFileAttributeView(path, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (view.getOwner().equals(owner)) {
+            return;
+        }
+        view.setOwner(owner);
+        AclFileAttributeView acl =
+                Files.getFileAttributeView(path, AclFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (acl != null) { // On Windows, ownership gives no right to read.
+            List<AclEntry> entries = new ArrayList<>(acl.getAcl());
+            entries.addAll(WindowsAcl.onlyFor(owner, Files.isDirectory(path)).value());
+            acl.setAcl(entries);
+        }
+    }
+
+    private static FileAttribute<?>[] attributes(Path path, boolean directory) throws IOException {
+        if (path.getFileSystem().supportedFileAttributeViews().contains("acl")) {
+            return new FileAttribute<?>[] {WindowsAcl.onlyFor(WindowsAcl.currentUser(), directory)};
+        }
         if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return new FileAttribute<?>[0];
         }
         return new FileAttribute<?>[] {
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(directory ? "rwx------" : "rw-------"))
         };
     }
 }

@@ -7,7 +7,9 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntryFlag;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,17 @@ class PrivateFilesTest {
             assertThat(PrivateFiles.fileAttributes(file)).isEmpty();
             assertThat(PrivateFiles.createFile(file)).isEmptyFile();
         }
+    }
+
+    @Test
+    void aWindowsAclNamesOneUserAndOnlyADirectoryPassesItOn() {
+        UserPrincipal user = () -> "ann";
+        assertThat(WindowsAcl.onlyFor(user, false).value()).singleElement().satisfies(entry -> {
+            assertThat(entry.principal()).isSameAs(user);
+            assertThat(entry.flags()).isEmpty();
+        });
+        assertThat(WindowsAcl.onlyFor(user, true).value().get(0).flags())
+                .containsOnly(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT);
     }
 
     private static String mode(Path path) throws IOException {

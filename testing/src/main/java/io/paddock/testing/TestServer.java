@@ -1,5 +1,6 @@
 package io.paddock.testing;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.OpCode;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
@@ -146,8 +147,8 @@ public final class TestServer implements AutoCloseable {
     private void removeIfOfMemory(Path dataDir) {
         if (dataDir != null && ensemble != null && setup.directory() == null) {
             try {
-                Files.deleteIfExists(dataDir.resolve("myid"));
-                Files.deleteIfExists(dataDir);
+                BusyFiles.deleteIfExists(dataDir.resolve("myid"));
+                BusyFiles.deleteIfExists(dataDir);
             } catch (IOException e) {
                 throw new UncheckedIOException("The folder " + dataDir + " could not be removed", e);
             }

@@ -1,5 +1,7 @@
 package io.paddock.common.login;
 
+import io.paddock.common.BusyFiles;
+import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import java.io.IOException;
 import java.net.URI;
@@ -32,12 +34,12 @@ final class ReencodedJaasFile {
             return null;
         }
         try {
-            Path copy = Files.createTempFile("jaas", ".conf");
+            Path copy = Files.createTempFile("jaas", ".conf", PrivateFiles.fileAttributes(Path.of("")));
             try {
                 Files.writeString(copy, text);
                 return Configuration.getInstance("JavaLoginConfig", new URIParameter(copy.toUri()));
             } finally {
-                Files.delete(copy);
+                BusyFiles.delete(copy);
             }
         } catch (NoSuchAlgorithmException e) {
             throw new SecurityException(e.getCause() == null ? e : e.getCause());

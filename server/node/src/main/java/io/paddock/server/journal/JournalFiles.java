@@ -5,6 +5,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.paddock.common.BusyFiles;
+import io.paddock.common.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,8 +17,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -65,7 +65,7 @@ public record JournalFiles(Path dataDir, long bytesMax) {
 
     void append(List<byte[]> lines) throws IOException {
         if (!Files.isDirectory(directory())) {
-            Files.createDirectory(directory(), permissions("rwx------"));
+            Files.createDirectory(directory(), PrivateFiles.directoryAttributes(dataDir));
         }
         ByteArrayOutputStream piece = new ByteArrayOutputStream();
         for (byte[] line : lines) {
@@ -89,7 +89,7 @@ public record JournalFiles(Path dataDir, long bytesMax) {
         }
         deleteOldest(files, bytesMax - bytes);
         Path file = directory().resolve(PREFIX + number);
-        try (SeekableByteChannel channel = Files.newByteChannel(file, APPENDING, permissions("rw-------"))) {
+        try (SeekableByteChannel channel = Files.newByteChannel(file, APPENDING, PrivateFiles.fileAttributes(file))) {
             endTornLine(channel);
             piece.writeTo(Channels.newOutputStream(channel));
         }
@@ -101,7 +101,7 @@ public record JournalFiles(Path dataDir, long bytesMax) {
             if (isFile(file)) {
                 bytes += Files.size(file);
                 if (bytes > keptBytesMax) {
-                    Files.deleteIfExists(file);
+                    BusyFiles.deleteIfExists(file);
                 }
             }
         }
@@ -116,11 +116,5 @@ public record JournalFiles(Path dataDir, long bytesMax) {
                 channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
             }
         }
-    }
-
-    private FileAttribute<?>[] permissions(String mode) {
-        return dataDir.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
-                : new FileAttribute<?>[0];
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.server.admin.http.JsonText;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.FileDisk;
@@ -154,7 +155,7 @@ public final class PurgeMain {
             LOG.info("{}", line);
             out.println(line);
             long bytes = Files.size(file);
-            Files.delete(file);
+            BusyFiles.delete(file);
             freedBytes += bytes;
             removed.add(file.toString());
         } catch (NoSuchFileException e) {

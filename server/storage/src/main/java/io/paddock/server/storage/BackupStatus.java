@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Set;
@@ -71,9 +71,9 @@ public record BackupStatus(long timeMs, long count) {
         try {
             Files.writeString(next, text);
             give(next, owner);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            BusyFiles.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Files.deleteIfExists(next);
+            BusyFiles.deleteIfExists(next);
         }
     }
 
@@ -116,16 +116,12 @@ public record BackupStatus(long timeMs, long count) {
     }
 
     private static void give(Path path, UserPrincipal owner) throws IOException {
-        FileOwnerAttributeView view =
-                Files.getFileAttributeView(path, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-        if (!view.getOwner().equals(owner)) {
-            try {
-                view.setOwner(owner);
-            } catch (IOException notRoot) {
-                // The server could not use what stays behind, and its own user could not replace it.
-                Files.delete(path);
-                throw notRoot;
-            }
+        try {
+            PrivateFiles.giveTo(path, owner);
+        } catch (IOException notRoot) {
+            // The server could not use what stays behind, and its own user could not replace it.
+            BusyFiles.delete(path);
+            throw notRoot;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import java.io.IOException;
@@ -134,12 +135,12 @@ public final class FileDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        BusyFiles.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Override
     public void delete(Path file) throws IOException {
-        Files.delete(file);
+        BusyFiles.delete(file);
     }
 
     /** Creates it with mode 700: these directories hold the znode data that a restore or a repair has set aside. */

@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -36,7 +37,7 @@ final class OwnCopy {
             }
             DurableFiles.rename(draft, file);
         } finally {
-            Files.deleteIfExists(draft);
+            BusyFiles.deleteIfExists(draft);
         }
         LOG.info("{} could not be written by this user, and is replaced by a copy", file);
     }

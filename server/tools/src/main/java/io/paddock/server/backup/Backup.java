@@ -1,5 +1,6 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.log.LogCopy;
@@ -132,7 +133,7 @@ record Backup(Path folder, Manifest manifest) {
         }
         FileDisk disk = FileDisk.ownerOnly();
         Path unfinished = folder.resolve("unfinished-" + name);
-        Files.deleteIfExists(unfinished);
+        BusyFiles.deleteIfExists(unfinished);
         try (var file = disk.create(unfinished)) {
             file.write(0, StandardCharsets.UTF_8.encode(text));
             file.force();

@@ -1,5 +1,6 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
 import io.paddock.server.export.SubtreeExport;
@@ -17,11 +18,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileOwnerAttributeView;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -230,12 +228,7 @@ public final class BackupActions {
     /** After a restore by root, the server's user could not read a private file otherwise. */
     private void giveToDirectoryOwner(Path path) {
         try {
-            UserPrincipal owner = Files.getOwner(path.toAbsolutePath().getParent());
-            FileOwnerAttributeView view =
-                    Files.getFileAttributeView(path, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-            if (!view.getOwner().equals(owner)) {
-                view.setOwner(owner);
-            }
+            PrivateFiles.giveTo(path, Files.getOwner(path.toAbsolutePath().getParent()));
         } catch (IOException | UnsupportedOperationException e) {
             err.println(
                     "Warning: cannot give " + path + " to the owner of its directory: " + e.getMessage()
@@ -262,10 +255,10 @@ public final class BackupActions {
         try (OutputStream to = Files.newOutputStream(unfinished, StandardOpenOption.WRITE)) {
             count = SubtreeExport.writeFile(rebuilt.tree(), root, to);
         } catch (IOException e) {
-            Files.delete(unfinished);
+            BusyFiles.delete(unfinished);
             throw e;
         }
-        Files.move(unfinished, file);
+        BusyFiles.move(unfinished, file);
         if (call.json) {
             out.print(BackupJson.exported(backup, rebuilt, count, file));
             return;

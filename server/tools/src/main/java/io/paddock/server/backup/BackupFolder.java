@@ -1,5 +1,6 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
 import java.io.Closeable;
@@ -120,7 +121,7 @@ record BackupFolder(Path folder) {
             }
         }
         Path target = folder.resolve(name);
-        Files.move(unfinished, target);
+        BusyFiles.move(unfinished, target);
         new io.paddock.server.storage.FileDisk().forceDirectory(folder);
         return target;
     }
@@ -128,7 +129,7 @@ record BackupFolder(Path folder) {
     static void delete(Path tree) throws IOException {
         try (Stream<Path> files = Files.walk(tree)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                BusyFiles.delete(file);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.Zxid;
 import io.paddock.server.backup.Manifest.Point;
 import io.paddock.server.storage.Disk;
@@ -212,7 +213,7 @@ final class Taking {
                     if (facts != null) {
                         return finish(logs, unfinished, copy, facts, inPlaceAfterCopyMs(snapshot, inPlaceMs));
                     }
-                    Files.delete(copy.path());
+                    BusyFiles.delete(copy.path());
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.common.PrivateFiles;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.InspectedLog;
@@ -10,9 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileOwnerAttributeView;
 import java.util.NoSuchElementException;
 import java.util.Scanner;
 
@@ -71,8 +70,7 @@ final class LogDump {
     /** The copy is private, so the server's user could not read a copy that root has made. */
     static void keepOwner(Path original, Path copy, Console console) {
         try {
-            Files.getFileAttributeView(copy, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                    .setOwner(Files.getOwner(original));
+            PrivateFiles.giveTo(copy, Files.getOwner(original));
         } catch (IOException e) {
             console.err()
                     .println(

@@ -1,6 +1,7 @@
 package io.paddock.client.cli.subtree;
 
 import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import java.io.BufferedOutputStream;
@@ -35,7 +36,7 @@ final class ExportFile implements AutoCloseable {
         this.part = part;
         this.earlier = earlier;
         this.target = earlier == null ? part : successor(part);
-        Files.deleteIfExists(target);
+        BusyFiles.deleteIfExists(target);
         this.bytes = create(target);
         this.out = new BufferedOutputStream(bytes, 1 << 16);
     }
@@ -51,7 +52,7 @@ final class ExportFile implements AutoCloseable {
         if (resume) {
             keepLonger(part);
         } else if (overwrite) {
-            Files.deleteIfExists(successor(part));
+            BusyFiles.deleteIfExists(successor(part));
         }
         if (unfinished && !resume && !overwrite) {
             throw new CommandFailure(
@@ -72,7 +73,7 @@ final class ExportFile implements AutoCloseable {
     private static void keepLonger(Path part) throws IOException {
         Path newer = successor(part);
         if (Files.exists(part) && Files.exists(newer) && Files.size(newer) > Files.size(part)) {
-            Files.move(newer, part, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            BusyFiles.move(newer, part, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
@@ -101,13 +102,13 @@ final class ExportFile implements AutoCloseable {
             DurableFiles.rename(target, file);
         } catch (IOException e) {
             // A write-only directory cannot be opened for the fsync. The export is complete all the same.
-            if (!(e.getCause() instanceof AccessDeniedException)) {
+            if (!(e.getCause() instanceof AccessDeniedException) || Files.exists(target)) {
                 throw e;
             }
         }
         if (earlier != null) {
             earlier.close();
-            Files.deleteIfExists(part);
+            BusyFiles.deleteIfExists(part);
         }
     }
 
@@ -123,9 +124,9 @@ final class ExportFile implements AutoCloseable {
         }
         out.close();
         if (empty) {
-            Files.deleteIfExists(target);
+            BusyFiles.deleteIfExists(target);
         } else if (earlier != null) {
-            Files.move(target, part, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            BusyFiles.move(target, part, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }

@@ -12,11 +12,11 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.stream.ChunkedFile;
+import io.netty.handler.stream.ChunkedNioFile;
 import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
 import java.util.Map;
 
 /** An answer whose body is a file, of which little is in memory at a time. */
@@ -35,7 +35,7 @@ record FileAnswer(File file, Map<String, String> headers) implements Answer {
                     ? context.writeAndFlush(head(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, OK), keepAlive))
                     : sendAll(context, keepAlive);
         } catch (IOException unreadable) {
-            return TextAnswer.sentence(INTERNAL_SERVER_ERROR, "The file cannot be read: " + unreadable.getMessage())
+            return TextAnswer.sentence(INTERNAL_SERVER_ERROR, "The file cannot be read: " + unreadable)
                     .send(context, keepAlive, bodiless);
         }
         if (!keepAlive) {
@@ -47,7 +47,8 @@ record FileAnswer(File file, Map<String, String> headers) implements Answer {
     @SuppressWarnings(
             "FutureReturnValueIgnored") // If the head cannot be written, nor can the body, which is looked at.
     private ChannelFuture sendAll(ChannelHandlerContext context, boolean keepAlive) throws IOException {
-        ChunkedFile body = new ChunkedFile(new RandomAccessFile(file, "r"), PIECE_BYTES);
+        // On Windows, a RandomAccessFile would keep a purge from deleting the file.
+        ChunkedNioFile body = new ChunkedNioFile(FileChannel.open(file.toPath()), PIECE_BYTES);
         context.write(head(new DefaultHttpResponse(HttpVersion.HTTP_1_1, OK), keepAlive));
         return context.writeAndFlush(new HttpChunkedInput(body));
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.config.members;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
 import io.paddock.common.TextFile;
 import io.paddock.common.wire.MalformedRecord;
@@ -62,7 +63,7 @@ public final class MemberFiles {
     /** These are proposed, or {@code null}: nothing is. */
     public void propose(Ensemble members) throws IOException {
         if (members == null) {
-            Files.deleteIfExists(beside(".dynamic.next"));
+            BusyFiles.deleteIfExists(beside(".dynamic.next"));
         } else {
             String lines = members(members) + "\n" + VERSION + Long.toHexString(members.version());
             DurableFiles.replace(beside(".dynamic.next"), lines.getBytes(StandardCharsets.UTF_8));

@@ -13,6 +13,7 @@ import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,7 +96,7 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
         String text;
         try {
             text = TextFile.read(Path.of(dynamicFile.value()), StandardCharsets.ISO_8859_1);
-        } catch (IOException unreadable) {
+        } catch (IOException | InvalidPathException unreadable) {
             settings.refuse(dynamicFile, "Error processing " + dynamicFile.value(), "a readable file");
             return List.of();
         }

@@ -1,5 +1,7 @@
 package io.paddock.server.config.parse;
 
+import io.paddock.common.Platform;
+import io.paddock.common.TextFile;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem.Kind;
 import java.io.IOException;
@@ -16,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * Reads the Java properties format (ISO-8859-1) and remembers the line of each entry, which {@code java.util.Properties}
  * does not. Same rules as there: comments, continued lines, escapes, three separators. In addition keys and values are
- * trimmed at both ends (operations, section 1.1).
+ * trimmed at both ends (operations, section 1.1), and {@link WindowsPaths} may have single backslashes.
  */
 public final class PropertyLines {
 
@@ -32,9 +34,18 @@ public final class PropertyLines {
     private final String[] lines;
     private final List<Setting> settings = new ArrayList<>();
     private final List<Problem> problems;
+
+    /** Null on other systems. */
+    private final WindowsPaths windows;
+
     private int next;
 
     private PropertyLines(String text, String source, List<Problem> problems) {
+        this(text, source, problems, Platform.WINDOWS ? WindowsPaths.forFile(source) : null);
+    }
+
+    PropertyLines(String text, String source, List<Problem> problems, WindowsPaths windows) {
+        this.windows = windows;
         this.source = source;
         this.problems = problems;
         this.lines = text.split("\r\n|\r|\n", -1);
@@ -42,30 +53,43 @@ public final class PropertyLines {
 
     /** All entries in file order, duplicates included. What cannot be meant so goes to {@code problems}. */
     public static List<Setting> parse(String text, String source, List<Problem> problems) {
-        PropertyLines reader = new PropertyLines(text, source, problems);
-        reader.readAll();
-        return reader.settings;
+        return new PropertyLines(text, source, problems).readAll();
     }
 
-    /** The text without the entries of these keys. All else stands there as before, comments and order too. */
+    /** Returns a text in which {@link Properties} finds the paths that the server uses. Throws if the server would refuse a path as ambiguous. */
+    public static String withEscapedPaths(String text, String source) throws IOException {
+        List<Problem> problems = new ArrayList<>();
+        String escaped = new PropertyLines(text, source, problems).without(key -> false);
+        for (Problem problem : problems) {
+            if (problem.severity().refuses()) {
+                throw new IOException(problem.sentence());
+            }
+        }
+        return escaped;
+    }
+
+    /** The text without the entries of these keys. All else stands there as before, comments and order too, but Windows paths are escaped. */
     public static String without(String text, Predicate<String> keys) {
-        PropertyLines reader = new PropertyLines(text, "", new ArrayList<>());
+        return new PropertyLines(text, "", new ArrayList<>()).without(keys);
+    }
+
+    String without(Predicate<String> keys) {
         List<String> kept = new ArrayList<>();
-        while (reader.next < reader.lines.length) {
-            int first = reader.next;
-            String entry = reader.logicalLine();
+        while (next < lines.length) {
+            int first = next;
+            String entry = nextEntry();
             String key = entry.substring(0, keyEnd(entry));
             if (entry.isEmpty() || !keys.test(key.trim())) {
-                kept.addAll(Arrays.asList(reader.lines).subList(first, reader.next));
+                kept.addAll(Arrays.asList(lines).subList(first, next));
             }
         }
         return String.join("\n", kept);
     }
 
-    private void readAll() {
+    List<Setting> readAll() {
         while (next < lines.length) {
             int line = next + 1;
-            String entry = logicalLine();
+            String entry = nextEntry();
             if (entry.isEmpty()) {
                 continue;
             }
@@ -84,6 +108,7 @@ public final class PropertyLines {
                         Problem.Severity.INVALID, at, "Error processing " + source, "four hex digits after \\u"));
             }
         }
+        return settings;
     }
 
     /** What the format allows and nobody means: files that are damaged, and Windows paths, whose backslashes are escapes. */
@@ -115,6 +140,32 @@ public final class PropertyLines {
                 problems.add(new Problem(Problem.Severity.WARN, at, text, null, Kind.NO_EFFECT));
             }
         }
+    }
+
+    /** Like {@link #logicalLine}, but first escapes a Windows path that is meant as written. A backslash at its end continues no line. */
+    private String nextEntry() {
+        int first = next;
+        String entry = logicalLine();
+        String line = stripBlanks(lines[first]);
+        String key = line.substring(0, keyEnd(line));
+        int start = valueStart(line, key.length());
+        String path = line.substring(start).trim();
+        if (windows == null || entry.isEmpty() || !WindowsPaths.hasSingleBackslashes(key, path)) {
+            return entry;
+        }
+        String mangled;
+        try {
+            mangled = unescape(entry.substring(start)).trim();
+        } catch (IllegalArgumentException brokenEscape) {
+            mangled = null;
+        }
+        Setting written = new Setting(key, path.replace("\\:", ":"), source, first + 1);
+        if (!windows.useAsWritten(written, mangled, problems)) {
+            return entry;
+        }
+        lines[first] = line.substring(0, start) + TextFile.propertyValue(written.value());
+        next = first + 1;
+        return lines[first];
     }
 
     /** The next entry with its continuation lines joined; empty for a blank line or a comment. */

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.history;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogFile;
@@ -94,8 +95,8 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
             return;
         }
         try {
-            Files.deleteIfExists(draft);
-            Files.deleteIfExists(file);
+            BusyFiles.deleteIfExists(draft);
+            BusyFiles.deleteIfExists(file);
         } catch (IOException e) {
             LOG.debug("Cannot delete {}; the start continues", file, e);
         }

@@ -1,8 +1,8 @@
 package io.paddock.server.runtime.member;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -56,7 +56,7 @@ public abstract class Restoration {
 
     private static void remove(Path snapshot) {
         try {
-            Files.deleteIfExists(snapshot);
+            BusyFiles.deleteIfExists(snapshot);
         } catch (IOException kept) {
             LOG.warn(
                     "Cannot delete the uploaded snapshot {}: {}. Delete the file by hand", snapshot, kept.getMessage());

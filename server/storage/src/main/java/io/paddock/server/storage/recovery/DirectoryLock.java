@@ -1,5 +1,7 @@
 package io.paddock.server.storage.recovery;
 
+import io.paddock.common.BusyFiles;
+import io.paddock.common.Platform;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
@@ -7,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -45,6 +48,9 @@ public final class DirectoryLock implements Closeable {
 
     private static final int TEXT_BYTES_MAX = 200;
 
+    /** Far behind the text, because Windows also refuses a read whose buffer would only reach a locked byte. */
+    private static final long WINDOWS_LOCK_POSITION = 1L << 30;
+
     /**
      * What this process holds. Asked before the file is opened: POSIX drops all locks of a process on a file as soon as
      * the process closes that file once, so that a second attempt would end the lock that it runs into.
@@ -75,7 +81,12 @@ public final class DirectoryLock implements Closeable {
 
     /** Throws {@link UnusableDirectory} if another server works there. */
     public static DirectoryLock acquire(DataDirs directories) {
-        return acquire(directories, file -> file.tryLock() != null);
+        return acquire(directories, locking(Platform.WINDOWS));
+    }
+
+    /** On Windows no other process can read locked bytes, so the text stays unlocked. The byte conflicts with an earlier release's lock on the whole file. */
+    static Locking locking(boolean windows) {
+        return file -> (windows ? file.tryLock(WINDOWS_LOCK_POSITION, 1, false) : file.tryLock()) != null;
     }
 
     static DirectoryLock acquire(DataDirs directories, Locking locking) {
@@ -99,8 +110,8 @@ public final class DirectoryLock implements Closeable {
     }
 
     /**
-     * Throws what {@link #acquire} would throw, and changes nothing. It takes no lock, because that could keep a starting server out. So it finds
-     * a holder only where {@code /proc/locks} lists it. A process that holds the lock must not call this: see {@link #HELD}.
+     * Throws what {@link #acquire} would throw, and changes nothing. On Linux it takes no lock, which could keep a starting server out, and so finds
+     * a holder only if {@code /proc/locks} lists it. A process that holds the lock must not call this: see {@link #HELD}.
      */
     public static void check(DataDirs directories) {
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {
@@ -109,8 +120,8 @@ public final class DirectoryLock implements Closeable {
                 continue;
             }
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                String process = holder(channel);
-                if (process.matches("\\d+") && isLockedBy(process, file)) {
+                String process = firstLine(channel);
+                if (process.matches("\\d+") && (Platform.LINUX ? isLockedBy(process, file) : probe(process, channel))) {
                     throw inUse(directory, process);
                 }
             } catch (IOException e) {
@@ -132,6 +143,18 @@ public final class DirectoryLock implements Closeable {
         }
         Pattern line = Pattern.compile(" " + process + " \\w+:\\w+:" + Files.getAttribute(file, "unix:ino") + " ");
         return line.matcher(Files.readString(locks)).find();
+    }
+
+    /** Tries the lock, until the channel is closed. That could keep a starting server out, so it happens only while the last holder's process exists. */
+    static boolean probe(String process, FileChannel channel) {
+        try {
+            return ProcessHandle.of(Long.parseLong(process)).isPresent()
+                    && channel.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return true;
+        } catch (IOException | NumberFormatException unknown) {
+            return false;
+        }
     }
 
     private static UnusableDirectory cannotLock(DataDirs directories, IOException e) {
@@ -210,7 +233,10 @@ public final class DirectoryLock implements Closeable {
         }
         origins.put(file, Origin.of(read(old), new FileDisk(), directory));
         write(file);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        if (Platform.WINDOWS) {
+            old.close(); // Windows replaces no open file, so the move fails if another server has opened it.
+        }
+        BusyFiles.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
@@ -250,9 +276,17 @@ public final class DirectoryLock implements Closeable {
                 + " give this server its own dataDir.");
     }
 
-    private static String holder(FileChannel channel) throws IOException {
-        String process = read(channel).lines().findFirst().orElse("").strip();
-        return process.isEmpty() ? "unknown" : process;
+    private static String holder(FileChannel channel) {
+        try {
+            String process = firstLine(channel);
+            return process.isEmpty() ? "unknown" : process;
+        } catch (IOException e) {
+            return "unknown"; // On Windows, an earlier release locks the text too.
+        }
+    }
+
+    private static String firstLine(FileChannel channel) throws IOException {
+        return read(channel).lines().findFirst().orElse("").strip();
     }
 
     private static String read(FileChannel channel) throws IOException {

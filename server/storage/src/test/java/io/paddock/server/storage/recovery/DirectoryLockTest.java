@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.storage.io.UnusableDirectory;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +29,29 @@ class DirectoryLockTest {
                         .startsWith(Long.toString(ProcessHandle.current().pid()));
                 assertThat(lock.allDataAreOurs()).isTrue();
             }
+        }
+    }
+
+    @Test
+    void theWindowsLockLeavesTheTextFreeAndConflictsWithEarlierReleases() throws IOException {
+        try (FileChannel file =
+                FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertThat(DirectoryLock.locking(true).tryLock(file)).isTrue();
+            assertThatThrownBy(file::tryLock).isInstanceOf(OverlappingFileLockException.class);
+            assertThat(file.tryLock(0, 1 << 20, false)).isNotNull();
+        }
+    }
+
+    @Test
+    void theProbeNeedsBothALiveProcessAndALock() throws IOException {
+        String self = Long.toString(ProcessHandle.current().pid());
+        DirectoryLock lock = DirectoryLock.acquire(new DataDirs(folder, folder));
+        try (FileChannel file = FileChannel.open(folder.resolve(DirectoryLock.NAME))) {
+            try (lock) {
+                assertThat(DirectoryLock.probe(self, file)).isTrue();
+                assertThat(DirectoryLock.probe("999999999", file)).isFalse();
+            }
+            assertThat(DirectoryLock.probe(self, file)).isFalse();
         }
     }
 

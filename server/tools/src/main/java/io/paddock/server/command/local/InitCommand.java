@@ -1,5 +1,6 @@
 package io.paddock.server.command.local;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.server.command.servers.LocalConfig;
@@ -118,7 +119,7 @@ public final class InitCommand implements Subcommand, Aliased {
                 delete(entry);
             }
         }
-        Files.deleteIfExists(path);
+        BusyFiles.deleteIfExists(path);
     }
 
     private static Path defaultFile(Terminal terminal) {

@@ -1,5 +1,6 @@
 package io.paddock.server.command.local;
 
+import io.paddock.common.Platform;
 import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Keys;
@@ -7,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds and stops the process of a server on this machine. Process IDs are reused, above all after a reboot. So a process counts only if its
@@ -138,7 +141,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
                 ? text(proc.resolve("cmdline")).split("\0", 0)
                 : process.info().arguments().orElse(null);
         if (words == null) {
-            return process.info().command().orElse("").contains("java");
+            return process.info().command().orElse("").contains("java") && (!Platform.WINDOWS || wasRecorded(process));
         } else if (words.length < 2
                 || !words[words.length - 2].matches(".*(QuorumPeerMain|ZooKeeperServerMain)|--embedded")) {
             return false;
@@ -152,6 +155,14 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         } catch (IOException noSuchConfiguration) {
             return false;
         }
+    }
+
+    /** Windows shows no arguments. A process with a reused ID has started after the server wrote that ID. FAT rounds file times to 2 s. */
+    private boolean wasRecorded(ProcessHandle process) {
+        long startMs = process.info().startInstant().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+        return Stream.of(pidFile(), dataFile("version-2/paddock.lock"))
+                .anyMatch(file -> firstLine(file).equals(Long.toString(process.pid()))
+                        && startMs <= file.toFile().lastModified() + 2000);
     }
 
     private static boolean isSame(Path a, Path b) throws IOException {

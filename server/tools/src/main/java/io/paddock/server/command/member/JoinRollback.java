@@ -1,23 +1,25 @@
 package io.paddock.server.command.member;
 
+import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
+import io.paddock.common.Platform;
 import io.paddock.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The files of a server before a join. Immutable. */
 final class JoinRollback {
 
+    private static final String PERMISSIONS = Platform.WINDOWS ? "acl:acl" : "posix:permissions";
+
     private final ServerFile server;
     private final Map<Path, byte[]> contents = new HashMap<>();
-    private final Map<Path, Set<PosixFilePermission>> modes = new HashMap<>();
+    private final Map<Path, Object> modes = new HashMap<>();
     private final List<Path> dataFiles;
     private final boolean hadData;
 
@@ -27,9 +29,7 @@ final class JoinRollback {
         this.hadData = server.dataOfAnother() != null;
         for (Path file : server.configFiles()) {
             contents.put(file, Files.readAllBytes(file));
-            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                modes.put(file, Files.getPosixFilePermissions(file));
-            }
+            modes.put(file, Files.getAttribute(file, PERMISSIONS));
         }
     }
 
@@ -37,7 +37,7 @@ final class JoinRollback {
     void restore() throws IOException {
         for (Path file : server.dataFiles()) {
             if (!hadData && !dataFiles.contains(file)) {
-                Files.delete(file);
+                BusyFiles.delete(file);
             }
         }
         for (Path file : contents.keySet()) {
@@ -48,13 +48,13 @@ final class JoinRollback {
                 DurableFiles.replace(file, contents.get(file));
             }
             // Only now: until its text is restored, the file may hold the super user's password hash.
-            if (modes.containsKey(file) && !modes.get(file).equals(Files.getPosixFilePermissions(file))) {
-                Files.setPosixFilePermissions(file, modes.get(file));
+            if (!modes.get(file).equals(Files.getAttribute(file, PERMISSIONS))) {
+                Files.setAttribute(file, PERMISSIONS, modes.get(file));
             }
         }
         for (Path file : server.configFiles()) {
             if (!contents.containsKey(file)) {
-                Files.delete(file);
+                BusyFiles.delete(file);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.paddock.server.command.member;
 
 import io.paddock.client.ConnectString;
 import io.paddock.common.DurableFiles;
+import io.paddock.common.Platform;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import io.paddock.server.admin.ServerStatus;
@@ -16,6 +17,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -44,7 +46,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         String text = Files.exists(file) ? TextFile.read(file, StandardCharsets.ISO_8859_1) : "";
         Properties values = new Properties();
         try {
-            values.load(new StringReader(text));
+            values.load(new StringReader(PropertyLines.withEscapedPaths(text, file.toString())));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
@@ -250,6 +252,11 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         if (!Files.exists(file)) {
             PrivateFiles.createFile(file);
             return;
+        }
+        if (Platform.WINDOWS) {
+            for (FileAttribute<?> acl : PrivateFiles.fileAttributes(file)) {
+                Files.setAttribute(file, acl.name(), acl.value());
+            }
         }
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.common.Platform;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.report.Report;
 import java.io.File;
@@ -7,7 +8,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.jar.JarFile;
@@ -18,8 +24,12 @@ import java.util.stream.Stream;
 /** Checks the files without which the JVM does not start, and which {@link JvmCheck} must keep from it: logs, agents and JMX passwords. */
 record JvmFileCheck(ServerJvm jvm, ServerConfig config, Report report) {
 
+    /** On Windows, the colon of a drive does not end the file's name. */
+    private static final String DRIVE = Platform.WINDOWS ? "(?:(?:file=)?[A-Za-z]:(?=[\\\\/]))?" : "";
+
     /** The groups are the text before the file, the file, and the text after it. */
-    private static final Pattern XLOG = Pattern.compile("(?s)(-Xlog:[^:]*:)((?:\"[^\"]*+\"|[^:\"]++)++)(.*)");
+    private static final Pattern XLOG =
+            Pattern.compile("(?s)(-Xlog:[^:]*:)(" + DRIVE + "(?:\"[^\"]*+\"|[^:\"]++)++)(.*)");
 
     private static final String XLOGGC = "-Xloggc:";
     private static final Pattern AGENT = Pattern.compile("(?s)-(javaagent|agentpath|agentlib):([^=]*).*");
@@ -104,9 +114,15 @@ record JvmFileCheck(ServerJvm jvm, ServerConfig config, Report report) {
     }
 
     private boolean hasLibrary(String name) {
-        String directories = jvm.javaHome() + "/lib:/lib:/usr/lib:/usr/lib64:" + jvm.variable("LD_LIBRARY_PATH");
+        String directories = Platform.WINDOWS
+                ? jvm.javaHome() + "/bin;.;" + System.getenv("PATH")
+                : jvm.javaHome() + "/lib:/lib:/usr/lib:/usr/lib64:"
+                        + (Platform.LINUX
+                                ? jvm.variable("LD_LIBRARY_PATH")
+                                : "/usr/local/lib:" + jvm.variable("DYLD_LIBRARY_PATH"));
         try {
-            return Stream.of(directories.split(":", -1)).anyMatch(directory -> new File(directory, name).canRead())
+            return Stream.of(directories.split(File.pathSeparator, -1))
+                            .anyMatch(directory -> new File(directory, name).canRead())
                     || Files.readString(Path.of("/etc/ld.so.cache"), StandardCharsets.ISO_8859_1)
                             .contains(name);
         } catch (IOException noCache) {
@@ -138,12 +154,24 @@ record JvmFileCheck(ServerJvm jvm, ServerConfig config, Report report) {
 
     private static boolean isPrivate(File file) {
         try {
+            if (Platform.WINDOWS && file.canRead()) {
+                AclFileAttributeView view = Files.getFileAttributeView(file.toPath(), AclFileAttributeView.class);
+                return !Files.getFileStore(file.toPath()).supportsFileAttributeView("acl")
+                        || allowsOnly(view.getOwner(), view.getAcl());
+            }
             return file.canRead()
                     && PosixFilePermissions.toString(Files.getPosixFilePermissions(file.toPath()))
                             .matches("...--.--.");
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** The JMX agent's rule on Windows. It makes no exception for administrators. */
+    static boolean allowsOnly(UserPrincipal owner, List<AclEntry> acl) {
+        return acl.stream()
+                .allMatch(entry ->
+                        entry.type() != AclEntryType.ALLOW || entry.principal().equals(owner));
     }
 
     private void refuse(Object subject, String message, String remedy) {

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.common.Platform;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.installation.PeerVersionCheck.OwnPort;
 import io.paddock.server.storage.recovery.DataDirs;
@@ -53,15 +54,28 @@ enum OwnServer {
 
     /** Finds a server that is still loading its data, or whose client port refuses this check. */
     private static boolean hasProcess(Path file) {
+        if (!Platform.LINUX) { // macOS shows the arguments of this user's processes. Windows shows none.
+            return ProcessHandle.allProcesses()
+                    .flatMap(process -> process.info().arguments().stream())
+                    .anyMatch(arguments -> names(String.join("\0", arguments) + "\0", Path.of(""), file));
+        }
         File[] processes = new File("/proc").listFiles((directory, name) -> name.matches("\\d+"));
         return processes != null && Stream.of(processes).anyMatch(process -> runsWith(process.toPath(), file));
     }
 
     private static boolean runsWith(Path process, Path file) {
         try {
-            Matcher command =
-                    COMMAND.matcher(new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8));
-            return command.find() && Files.isSameFile(process.resolve("cwd").resolve(command.group(1)), file);
+            String commandLine = new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8);
+            return names(commandLine, process.resolve("cwd"), file);
+        } catch (IOException goneOrHidden) {
+            return false;
+        }
+    }
+
+    private static boolean names(String commandLine, Path workingDirectory, Path file) {
+        try {
+            Matcher command = COMMAND.matcher(commandLine);
+            return command.find() && Files.isSameFile(workingDirectory.resolve(command.group(1)), file);
         } catch (IOException | InvalidPathException goneOrHidden) {
             return false;
         }

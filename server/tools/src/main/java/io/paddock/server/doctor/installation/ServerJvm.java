@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.common.Platform;
 import io.paddock.common.TextFile;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
@@ -144,7 +145,9 @@ final class ServerJvm {
     Path javaHome() {
         String home = variable("JAVA_HOME");
         return Path.of(
-                !home.isEmpty() && new File(home, "bin/java").canExecute() ? home : System.getProperty("java.home"));
+                !home.isEmpty() && new File(home, Platform.WINDOWS ? "bin/java.exe" : "bin/java").canExecute()
+                        ? home
+                        : System.getProperty("java.home"));
     }
 
     /** Returns a new copy of the {@code -D} flags. */
@@ -181,7 +184,7 @@ final class ServerJvm {
     /** Returns a loader for Paddock's jars and the entries of {@code CLASSPATH}. */
     URLClassLoader classLoader() throws MalformedURLException {
         List<URL> urls = new ArrayList<>();
-        for (String entry : variable("CLASSPATH").split(":", -1)) {
+        for (String entry : variable("CLASSPATH").split(File.pathSeparator, -1)) {
             File file = new File(entry);
             File[] files = file.getName().equals("*")
                     ? file.getAbsoluteFile().getParentFile().listFiles((directory, name) -> name.endsWith(".jar"))

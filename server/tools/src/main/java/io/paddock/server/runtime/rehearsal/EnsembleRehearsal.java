@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.rehearsal;
 
+import io.paddock.common.TextFile;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
@@ -41,7 +42,8 @@ final class EnsembleRehearsal {
                     tickTime=2000
                     initLimit=10
                     syncLimit=5
-                    %s""".formatted(data, members));
+                    %s""".formatted(
+                            TextFile.propertyValue(data.toString()), members));
             if (!(ServerConfigReader.read(config, new Properties()) instanceof ConfigResult.Accepted accepted)) {
                 throw new IOException(config + " was refused");
             }

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.rehearsal;
 
+import io.paddock.common.TextFile;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.runtime.Main;
@@ -51,7 +52,8 @@ public final class Rehearsal {
                 clientPortAddress=127.0.0.1
                 tickTime=2000
                 admin.serverPort=0
-                """.formatted(folder.resolve("data")));
+                """.formatted(
+                        TextFile.propertyValue(folder.resolve("data").toString())));
         leaveData(config);
         EnsembleRehearsal.play(folder);
         converse(start(config, Files.createFile(folder.resolve("report"))));
