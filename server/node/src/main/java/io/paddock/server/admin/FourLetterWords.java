@@ -214,11 +214,17 @@ public final class FourLetterWords {
 
     /** Programs look for the first line; people are told more. */
     private String notServing(Word word) {
-        String why = word == Word.SRVR || word == Word.STAT || word == Word.PEER ? server.whyNotServing() : null;
+        String why = word == Word.SRVR || word == Word.STAT || word == Word.PEER ? whyNotServing() : null;
         if (why != null) {
             return NOT_SERVING + "\n" + (word == Word.PEER ? why : withoutRoles(why)) + "\n";
         }
         return word == Word.HASH ? NOT_SERVING : NOT_SERVING + "\n";
+    }
+
+    /** The tools recognize Paddock by the reason, so a member needs one even after it has found its quorum. */
+    private String whyNotServing() {
+        String why = server.whyNotServing();
+        return why == null && config.ensemble() != null ? "It is joining a quorum, or is busy or stopping" : why;
     }
 
     /** Scripts find the leader by {@code stat | grep leader}: a server that has none must not pass for it. Names of hosts and quoted lines stay. */

@@ -69,7 +69,6 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         login = desk.begin();
         identities = link.initialIdentities();
         link.onCommand();
-        link.leaveClosingToCommand();
         link.setTimer(loginMsMax, () -> context.close());
     }
 

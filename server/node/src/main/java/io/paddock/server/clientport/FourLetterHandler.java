@@ -82,13 +82,12 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
     /** @param pieces null if the command has failed */
     private void respond(ChannelHandlerContext context, Iterator<String> pieces) {
         if (pieces == null) {
-            link.close();
+            context.close();
             return;
         }
         if (pieces instanceof AutoCloseable borrowed) {
             context.channel().closeFuture().addListener(closed -> borrowed.close());
         }
-        link.leaveClosingToCommand();
         sendNextPiece(context, pieces, true);
     }
 

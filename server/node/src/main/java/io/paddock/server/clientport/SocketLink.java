@@ -66,7 +66,6 @@ final class SocketLink implements Located {
     private ScheduledFuture<?> timer;
 
     private boolean command;
-    private boolean commandCloses;
     private boolean ignoresInput;
     private boolean aborted;
     private boolean lingersOnClose;
@@ -148,17 +147,13 @@ final class SocketLink implements Located {
         }
     }
 
+    /** From now on {@link #close} does nothing: the command outlives a role change, and closes the socket after its response. */
     void onCommand() {
         command = true;
         if (connection != null && !connection.isDisconnected()) {
             connection.moveTo(Connection.Phase.COMMAND);
             connection.stats().received();
         }
-    }
-
-    /** From now on {@link #close} does nothing: a response that is cut short would look complete. */
-    void leaveClosingToCommand() {
-        commandCloses = true;
     }
 
     boolean isRead() {
@@ -391,7 +386,7 @@ final class SocketLink implements Located {
         if (lingersOnClose) {
             lingersOnClose = false;
             closeOutput(() -> {});
-        } else if (!commandCloses) {
+        } else if (!command) {
             ignoreInput();
             context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             if (context.channel().isActive()) {

@@ -343,6 +343,13 @@ class FourLetterWordsTest {
     }
 
     @Test
+    void aMemberBetweenTwoRolesIsRecognizedAsPaddock() throws IOException {
+        server.mode = Mode.NOT_SERVING;
+        assertThat(new ServerStatus(member(1).answer(Word.SRVR, 0), "").isPaddock())
+                .isTrue();
+    }
+
+    @Test
     void aLeaderSaysHowFarTheOthersAre() {
         server.mode = Mode.LEADER;
         server.ensemble = new EnsembleView(

@@ -135,6 +135,31 @@ class WordsOnTheClientPortTest {
         assertThat(channel.isOpen()).isFalse();
     }
 
+    @Test
+    void aCommandThatWaitsForItsResponseSurvivesARoleChange() {
+        EmbeddedChannel channel = port.channel();
+        channel.writeInbound(ClientPortBench.ascii("srvr"));
+
+        port.shard.closeAll();
+        port.words.later.complete(List.of("the response").iterator());
+        channel.runPendingTasks();
+
+        assertThat(ClientPortBench.text(channel)).isEqualTo("the response");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aCommandThatFailsClosesItsConnection() {
+        EmbeddedChannel channel = port.channel();
+        channel.writeInbound(ClientPortBench.ascii("srvr"));
+
+        port.words.later.completeExceptionally(new IllegalStateException("busy"));
+        channel.runPendingTasks();
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(port.limits.total()).isZero();
+    }
+
     private ClientPortBench.ClientChannel askedWithoutRoom(Iterator<String> pieces) {
         ClientPortBench.ClientChannel channel = port.channel();
         channel.freezeTime();

@@ -78,7 +78,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         }
         Source source = files.open(servers, terminal);
         SubtreeImport.Counts counts;
-        try (Client client = servers.openSession(terminal)) {
+        try (Client client = servers.sessionBuilder(terminal).open()) {
             requireParent(client, target);
             Output refusals = new Output(new Warnings(terminal), Format.TEXT, Style.PLAIN, true);
             counts = new SubtreeImport(client, refusals, target.toString(), overwrite, !apply)

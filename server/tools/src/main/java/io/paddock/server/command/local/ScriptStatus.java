@@ -3,6 +3,7 @@ package io.paddock.server.command.local;
 import io.paddock.client.FourLetterWord;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.util.List;
@@ -34,9 +35,9 @@ public record ScriptStatus(ServerStatus server, String used, IOException failure
         if (port < 1 || port > PORT_MAX) {
             throw new IOException(config.port() + " is not a port: expected a number from 1 to " + PORT_MAX + ".");
         }
-        return config.isSecure()
+        return Probe.retryIfClosed(() -> config.isSecure()
                 ? FourLetterWord.askOverTls(config.address(), port, command)
-                : FourLetterWord.ask(config.address(), port, command);
+                : FourLetterWord.ask(config.address(), port, command));
     }
 
     /** Earlier Paddock releases may not know the command, and then send nothing. */

@@ -156,18 +156,20 @@ final class Join extends MemberStep {
         if (why != null) {
             throw new IOException("cannot connect to " + servers + ": " + why);
         }
-        BlockingClient ensemble = session.client().blocking();
-        List<AuthId> before = ensemble.whoAmI();
-        credentials.authenticate(ensemble);
+        List<AuthId> before = session.retrying(BlockingClient::whoAmI);
+        credentials.authenticate(session);
         Map<String, String> superUser = credentials.superUserSetting(
-                before, ensemble.whoAmI(), key -> file.setting(key, server.variable("PADDOCK_SERVER_FLAGS")));
-        ensemble.sync("/"); // A follower may not have applied the latest change yet.
+                before,
+                session.retrying(BlockingClient::whoAmI),
+                key -> file.setting(key, server.variable("PADDOCK_SERVER_FLAGS")));
+        // A follower may not have applied the latest change yet.
+        session.retrying(ensemble -> ensemble.await(session.client().sync("/")));
         Ensemble members = session.members();
         if (members == null) {
             throw new IOException("the server at " + servers + " is standalone, not a member of an ensemble."
                     + " Run \"zkMember.sh begin\" on its machine to make it the first member");
         }
-        MemberCredentials.requireReconfigPermission(ensemble);
+        MemberCredentials.requireReconfigPermission(session);
         requirePolicyIfEnforced();
         Path data = file.dataOfAnother();
         if (data != null && !file.knows(members)) {
@@ -254,7 +256,7 @@ final class Join extends MemberStep {
     }
 
     private void addMember(MemberSession session) throws IOException, InterruptedException {
-        credentials.authenticate(session.client().blocking());
+        credentials.authenticate(session);
         Ensemble members = session.members();
         JoinRollback suspended = rollback;
         rollback = null;
@@ -305,7 +307,7 @@ final class Join extends MemberStep {
                     "cannot reach the ensemble. If its configuration has an observer with this server's address, remove that with"
                             + " reconfig -remove in zkCli.sh");
             try (MemberSession session = open()) {
-                credentials.authenticate(session.client().blocking());
+                credentials.authenticate(session);
                 List<Long> placeholders = placeholders(session.members());
                 if (!placeholders.isEmpty()) {
                     session.change(List.of(), placeholders);

@@ -61,7 +61,7 @@ final class Leave extends MemberStep {
                                                 ? ". If it is drained, you can run undrain first instead"
                                                 : ""));
             }
-            new MemberCredentials(settings.auth()).authenticate(session.client().blocking());
+            new MemberCredentials(settings.auth()).authenticate(session);
             session.change(List.of(), List.of(id));
         }
         server.print("Server " + id + " is no member any more");

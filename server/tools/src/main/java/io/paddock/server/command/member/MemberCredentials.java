@@ -1,6 +1,5 @@
 package io.paddock.server.command.member;
 
-import io.paddock.client.BlockingClient;
 import io.paddock.client.RefusedException;
 import io.paddock.common.AuthId;
 import java.io.IOException;
@@ -37,16 +36,16 @@ final class MemberCredentials {
         this.secret = parts.length > 1 ? parts[1] : "";
     }
 
-    void authenticate(BlockingClient session) throws InterruptedException {
+    void authenticate(MemberSession session) throws InterruptedException {
         if (scheme != null) {
-            session.addAuth(scheme, secret);
+            session.retrying(server -> server.await(session.client().addAuth(scheme, secret)));
         }
     }
 
     /** Checks the permission that reconfig needs, without a change: servers check the ACL before the version, which never matches. */
-    static void requireReconfigPermission(BlockingClient session) throws IOException, InterruptedException {
+    static void requireReconfigPermission(MemberSession session) throws IOException, InterruptedException {
         try {
-            session.setData("/zookeeper/config", new byte[0], Integer.MAX_VALUE);
+            session.retrying(server -> server.setData("/zookeeper/config", new byte[0], Integer.MAX_VALUE));
         } catch (RefusedException.NoAuth e) {
             throw new IOException(permissionDenied(), e);
         } catch (RefusedException.BadVersion permitted) {

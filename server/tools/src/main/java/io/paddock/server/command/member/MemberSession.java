@@ -2,6 +2,7 @@ package io.paddock.server.command.member;
 
 import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
+import io.paddock.client.ClientBuilder;
 import io.paddock.client.ClientException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.Reconfiguration;
@@ -33,15 +34,24 @@ record MemberSession(Client client) implements AutoCloseable {
         }
     }
 
+    /** A request that is safe to repeat. */
+    interface Request<T> {
+        T send(BlockingClient server) throws InterruptedException;
+    }
+
+    /** The timeouts outlast the election that a change may cause. */
+    static MemberSession open(ClientBuilder builder) {
+        return new MemberSession(builder.sessionTimeout(Duration.ofSeconds(30))
+                .connectionWait(REACHED_WITHIN)
+                .open());
+    }
+
     /** Uses TLS and SASL, but not {@code ZOO_AUTH}. A JAAS file may be meant for other programs, so a refused SASL authentication is left out. */
     static MemberSession open(String servers, ClientSettings settings, Terminal terminal)
             throws IOException, InterruptedException {
         String warning = "Continuing without SASL authentication at " + servers + ": ";
-        MemberSession session = new MemberSession(new ClientSettings(settings.properties(), "", settings.wantsTls())
-                .builder(servers, why -> terminal.note(warning + why))
-                .sessionTimeout(Duration.ofSeconds(30))
-                .connectionWait(REACHED_WITHIN)
-                .open());
+        MemberSession session = open(new ClientSettings(settings.properties(), "", settings.wantsTls())
+                .builder(servers, why -> terminal.note(warning + why)));
         String why = settings.usesSasl() ? session.whyNotServed() : null;
         if (why == null || !session.client.isEnded()) {
             return session;
@@ -62,14 +72,18 @@ record MemberSession(Client client) implements AutoCloseable {
     }
 
     /** Retries, because a server closes its connections when its role changes. */
-    String configuration() throws InterruptedException {
+    <T> T retrying(Request<T> request) throws InterruptedException {
         while (true) {
             try {
-                return client.blocking().getConfig().text();
+                return request.send(client.blocking());
             } catch (MayHaveHappenedException lost) {
                 client.blocking().awaitConnected(REACHED_WITHIN);
             }
         }
+    }
+
+    String configuration() throws InterruptedException {
+        return retrying(BlockingClient::getConfig).text();
     }
 
     /** Returns null for a standalone server. */

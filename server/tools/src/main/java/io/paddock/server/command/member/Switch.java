@@ -15,6 +15,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -44,7 +45,7 @@ final class Switch implements Subcommand {
         if ((voters == null) == (groups == null) || (groups != null && groups.size() < 2)) {
             throw new UsageError("Give either --voters, or --group at least twice.");
         }
-        Ensemble current = servers.members(terminal).ensemble();
+        Ensemble current = servers.membersAfterElection(terminal).ensemble();
         if (current == null) {
             throw new IOException("No member of an ensemble responds. Check --server with paddock status.");
         } else if (current.peers().stream().anyMatch(Peer::hasWildcard)) {
@@ -53,8 +54,8 @@ final class Switch implements Subcommand {
         SwitchPlan plan = SwitchPlan.of(current, groups == null ? List.of(String.join(",", voters)) : groups);
         List<Long> needed = plan.target().voters();
         String outcome = "Nothing was changed.";
-        try (MemberSession session = new MemberSession(servers.openSession(terminal))) {
-            MemberCredentials.requireReconfigPermission(session.client().blocking());
+        try (MemberSession session = MemberSession.open(servers.sessionBuilder(terminal))) {
+            MemberCredentials.requireReconfigPermission(session);
             current = await(current, needed, terminal);
             for (Ensemble next : plan.steps()) {
                 terminal.println(next.equals(plan.target()) ? "Moving the votes." : "Preparing the new voters.");
@@ -97,11 +98,14 @@ final class Switch implements Subcommand {
                 .filter(member -> needed.contains(member.id()))
                 .toList();
         for (Member member : chosen) {
-            if (!member.isRunning() || member.isDrained()) {
+            // A server that is busy with its role change may time out, but it keeps its port open.
+            if (member.status() == null || member.status().failedWith(ConnectException.class) || member.isDrained()) {
                 throw new IOException("Server " + member.id()
                         + (member.isDrained()
                                 ? " is drained. Undrain it."
                                 : " does not respond. Start it, or add its address to --server."));
+            } else if (!member.isRunning()) {
+                return member.name() + " does not respond";
             } else if (!member.report().mode().hasQuorum()
                     || (member.report().mode() == Mode.OBSERVER) == expected.isVoter(member.id())) {
                 return member.name() + " does not serve as "
@@ -120,6 +124,9 @@ final class Switch implements Subcommand {
                 leaders.get(0).address(),
                 chosen.stream().map(Member::status).toList(),
                 members.settings().probe());
+        if (lag.leader().mode() != Mode.LEADER) {
+            return leaders.get(0).name() + " no longer responds as the leader";
+        }
         return lag.stuck().isEmpty() ? null : lag.stuck().get(0).server() + " lags behind the leader";
     }
 }

@@ -1,6 +1,6 @@
 package io.paddock.server.command.servers;
 
-import io.paddock.client.Client;
+import io.paddock.client.ClientBuilder;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.login.JaasSection;
@@ -9,6 +9,7 @@ import io.paddock.server.command.terminal.UsageError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Option;
  * <p>No option takes a password, because other users of the machine can see the command line.
  */
 public final class ServerOptions extends ClientOptions {
+
+    private static final Duration ELECTION_WAIT = Duration.ofSeconds(10);
+    private static final long POLL_MS = 200;
 
     @Option(
             names = {"-s", "--server"},
@@ -46,6 +50,20 @@ public final class ServerOptions extends ClientOptions {
     /** Finds all servers of the ensemble, and asks each for its state. */
     public Members members(Terminal terminal) throws IOException, InterruptedException {
         return search(terminal).findAll();
+    }
+
+    /** As {@link #members}, but waits a while if servers are running and none is serving. */
+    public Members membersAfterElection(Terminal terminal) throws IOException, InterruptedException {
+        long endNanos = System.nanoTime() + ELECTION_WAIT.toNanos();
+        while (true) {
+            Members members = members(terminal);
+            boolean mayBeElecting = members.list().stream().anyMatch(Member::isRunning)
+                    && members.list().stream().noneMatch(Member::isServing);
+            if (!mayBeElecting || System.nanoTime() - endNanos >= 0) {
+                return members;
+            }
+            Thread.sleep(POLL_MS);
+        }
     }
 
     /** Returns a search that can be repeated. */
@@ -75,9 +93,9 @@ public final class ServerOptions extends ClientOptions {
         return search(terminal).findAdmin();
     }
 
-    /** Opens a session with any of the servers that are serving. */
-    public Client openSession(Terminal terminal) throws IOException, InterruptedException {
-        List<Member> serving = members(terminal).list().stream()
+    /** Returns the builder of a session with any of the servers that are serving. */
+    public ClientBuilder sessionBuilder(Terminal terminal) throws IOException, InterruptedException {
+        List<Member> serving = membersAfterElection(terminal).list().stream()
                 .filter(member -> member.isServing() && member.address() != null && !member.isDrained())
                 .toList();
         if (serving.isEmpty()) {
@@ -101,9 +119,7 @@ public final class ServerOptions extends ClientOptions {
                 .toList();
         String addresses =
                 (named.isEmpty() ? all : named).stream().map(Server::toString).collect(Collectors.joining(","));
-        return settings.forPort(movesToTls || settings.usesTls())
-                .builder(addresses, terminal::warn)
-                .open();
+        return settings.forPort(movesToTls || settings.usesTls()).builder(addresses, terminal::warn);
     }
 
     /** Returns the client properties and the credentials. */

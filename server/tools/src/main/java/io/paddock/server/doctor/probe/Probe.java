@@ -6,6 +6,7 @@ import io.paddock.server.admin.ServerStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
@@ -22,6 +23,11 @@ import javax.net.ssl.SSLSocket;
 public record Probe(SSLContext tls) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    /** Sends one command on a new connection, and returns the response. */
+    public interface Exchange {
+        String run() throws IOException;
+    }
 
     /** Asks each server for {@code srvr}, all at once, so that servers that are down cost one timeout together. */
     public List<Status> statusOf(List<Server> servers) {
@@ -42,11 +48,27 @@ public record Probe(SSLContext tls) {
 
     /** Returns the response. The message of the exception is a sentence for the report. */
     public String ask(Server server, String command) throws IOException {
-        String response = FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls);
+        String response = retryIfClosed(() -> FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls));
         if (ServerStatus.isNotAllowed(response)) {
             throw new NotAllowed(command);
         }
         return response;
+    }
+
+    /** Asks once more if the connection ends without a response. A server may close its connections when its role changes. */
+    public static String retryIfClosed(Exchange exchange) throws IOException {
+        try {
+            String response = exchange.run();
+            if (!response.isEmpty()) {
+                return response;
+            }
+        } catch (IOException e) {
+            // A reset has no class of its own. The subclasses are failures to connect.
+            if (e.getCause() == null || e.getCause().getClass() != SocketException.class) {
+                throw e;
+            }
+        }
+        return exchange.run();
     }
 
     /** Returns an empty string if the server does not respond, or does not allow the command. */

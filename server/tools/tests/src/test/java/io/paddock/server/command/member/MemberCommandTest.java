@@ -189,7 +189,9 @@ class MemberCommandTest {
         }
 
         void start() {
-            ConfigResult result = ServerConfigReader.read(file, new Properties());
+            Properties flags = new Properties();
+            flags.setProperty("paddock.leaderSilenceMs", "10000"); // A busy machine pauses for longer than the default.
+            ConfigResult result = ServerConfigReader.read(file, flags);
             server = new PaddockServer(((ConfigResult.Accepted) result).config(), (thread, cause) -> {});
             assertThatCode(server::start).doesNotThrowAnyException();
         }

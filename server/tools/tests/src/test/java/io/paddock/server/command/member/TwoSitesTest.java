@@ -11,6 +11,7 @@ import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.runtime.PaddockServer;
@@ -96,7 +97,7 @@ class TwoSitesTest {
             assertThat(members().voters()).containsExactly(2L, 3L);
             assertThat(run(0, "member switch --voters 3 --voters 2")).doesNotContain("Moving");
             run(0, "member switch --group 1 --group 2,3");
-            assertThat(members().groups()).hasSize(2);
+            eventually(LIMIT, () -> assertThat(members().groups()).hasSize(2));
             run(0, "member switch --voters 1");
             eventually(LIMIT, () -> assertThat(members().sameMembers(original)).isTrue());
             assertThat(eventually(LIMIT, () -> client.blocking().exists("/lock")))
@@ -123,12 +124,16 @@ class TwoSitesTest {
     @Test
     void anObserversLagGrowsWithoutALeaderAndSurvivesARestart() throws Exception {
         assertThat(lagMs(1)).isEqualTo(ServerStatus.UNKNOWN);
-        try (Client client = Client.open(address(2))) {
-            client.blocking().create(NewNode.persistent("/written"));
+        for (int id : List.of(2, 3)) {
+            try (Client client = Client.open(address(id))) {
+                client.blocking().create(NewNode.persistent("/written" + id));
+            }
         }
+        servers.remove(3).stop(); // An observer responds before the write is in its log.
         servers.remove(1).halt();
-        servers.remove(3).halt();
-        eventually(LIMIT, () -> assertThat(lagMs(2)).isGreaterThan(1_500));
+        eventually(LIMIT, () -> assertThat(ask(2, "srvr")).contains("not currently serving"));
+        long lagAtLossMs = lagMs(2);
+        eventually(LIMIT, () -> assertThat(lagMs(2)).isGreaterThan(lagAtLossMs + 1_500));
         assertThat(run(4, "status"))
                 .containsPattern("not serving +0x1")
                 .containsPattern("Observer lag: server 2 \\d+\\.\\d s, server 3 unknown\\.");
@@ -147,14 +152,16 @@ class TwoSitesTest {
     }
 
     private void start(int id) throws Exception {
-        ConfigResult result = ServerConfigReader.read(directory.resolve(id + "/zoo.cfg"), new Properties());
+        Properties flags = new Properties();
+        flags.setProperty("paddock.leaderSilenceMs", "10000"); // A busy machine pauses for longer than the default.
+        ConfigResult result = ServerConfigReader.read(directory.resolve(id + "/zoo.cfg"), flags);
         servers.put(id, new PaddockServer(((ConfigResult.Accepted) result).config(), (thread, cause) -> {}));
         servers.get(id).start();
     }
 
     private void awaitServing() {
-        for (int port : ports.values()) {
-            eventually(LIMIT, () -> assertThat(FourLetterWord.ask(port, "srvr")).contains("Mode: "));
+        for (int id : ports.keySet()) {
+            eventually(LIMIT, () -> assertThat(ask(id, "srvr")).contains("Mode: "));
         }
     }
 
@@ -162,12 +169,16 @@ class TwoSitesTest {
         return "127.0.0.1:" + ports.get(id);
     }
 
+    private String ask(int id, String command) throws IOException {
+        return Probe.retryIfClosed(() -> FourLetterWord.ask(ports.get(id), command));
+    }
+
     private Ensemble members() throws IOException {
-        return ServerStatus.membership(FourLetterWord.ask(ports.get(2), "peer"));
+        return ServerStatus.membership(ask(2, "peer"));
     }
 
     private long lagMs(int id) throws IOException {
-        return new ServerStatus("", FourLetterWord.ask(ports.get(id), "peer")).observerLagMs();
+        return new ServerStatus("", ask(id, "peer")).observerLagMs();
     }
 
     private String run(int exitCode, String command) throws InterruptedException {

@@ -117,7 +117,8 @@ class AccessTest {
                     ? ""
                     : "\naccessPolicyFile=" + Files.writeString(data.resolve("policy"), policies[id]);
             Path config = Files.writeString(data.resolve("zoo.cfg"), common + "\ndataDir=" + data + key);
-            servers.add(EmbeddedServer.start(Configuration.of(config).withoutSystemProperties()));
+            servers.add(EmbeddedServer.start(
+                    Configuration.of(config).withoutSystemProperties().set("paddock.leaderSilenceMs", "10000")));
         }
         for (EmbeddedServer server : servers) {
             server.awaitServing(PATIENCE);

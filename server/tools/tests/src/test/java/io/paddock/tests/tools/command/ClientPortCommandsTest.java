@@ -140,6 +140,9 @@ class ClientPortCommandsTest {
             server.awaitServing(Duration.ofSeconds(60));
         }
         int leader = FourLetterWord.ask(first, "srvr").contains("Mode: leader") ? first : port;
+        Eventually.eventually(
+                Duration.ofSeconds(60),
+                () -> assertThat(FourLetterWord.ask(leader, "peer")).contains("2 of 2 voters in sync"));
 
         assertThat(paddock(SUPER, "transfer", "--server=localhost:" + leader))
                 .startsWith("0 Server " + (leader == first ? 2 : 1));
@@ -261,7 +264,8 @@ class ClientPortCommandsTest {
                 %s
                 """.formatted(
                         data, port, AccessList.digestId("super", "power"), String.join("\n", lines)));
-        servers.add(EmbeddedServer.start(Configuration.of(config).withoutSystemProperties()));
+        servers.add(EmbeddedServer.start(
+                Configuration.of(config).withoutSystemProperties().set("paddock.leaderSilenceMs", "10000")));
     }
 
     private void startWithAdminServer(String... lines) throws Exception {

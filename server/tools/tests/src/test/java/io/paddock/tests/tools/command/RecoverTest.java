@@ -2,6 +2,7 @@ package io.paddock.tests.tools.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.testsupport.Eventually;
@@ -52,6 +53,11 @@ class RecoverTest {
             client.call(Op.CREATE, Requests.create("/kept", null, 0));
             oldToken = client.call(Op.CREATE, Requests.create("/lock", null, 1)).zxid();
         }
+        // Both observers need data from before the recovery.
+        Eventually.eventually(
+                LIMIT,
+                () -> assertThat(new ServerStatus(ensemble.server(3).ask("srvr"), "").zxid())
+                        .isGreaterThanOrEqualTo(oldToken));
     }
 
     @AfterEach
@@ -91,7 +97,9 @@ class RecoverTest {
         run(1, 0, "recover --join --apply" + all);
         ensemble.start(LIMIT);
         requireRecovered(1);
-        assertThat(run(2, 0, "status" + all)).contains("2 of 2 voters");
+        // On a busy machine, status rightly warns of a server that lags.
+        assertThat(Eventually.eventually(LIMIT, () -> run(2, 0, "status" + all)))
+                .contains("2 of 2 voters");
     }
 
     @Test

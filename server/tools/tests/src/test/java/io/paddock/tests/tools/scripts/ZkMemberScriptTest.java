@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.Client;
 import io.paddock.client.Reconfiguration;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.TestAuthority;
 import java.io.BufferedReader;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A machine joins an ensemble by one command, and leaves it by another. {@code MemberCommandTest} has the cases that need no process. */
 @Tag("long")
 class ZkMemberScriptTest {
+
+    /** A busy machine can stop a process for longer than the default leader timeout. */
+    private static final Map<String, String> PATIENT =
+            Map.of("SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dpaddock.leaderSilenceMs=10000");
 
     @TempDir
     Path folder;
@@ -36,7 +42,8 @@ class ZkMemberScriptTest {
                         + "initLimit=10\nsyncLimit=5\nreconfigEnabled=true\nstandaloneEnabled=false\nskipACL=yes\n"
                         + "server.1=127.0.0.1:" + quorumPort + ":" + electionPort + ";127.0.0.1:" + first.port()
                         + "\n");
-        assertThat(here.zkServer("start", first.file().toString()).exitCode()).isZero();
+        assertThat(here.zkServer(PATIENT, "start", first.file().toString()).exitCode())
+                .isZero();
         return first;
     }
 
@@ -117,7 +124,7 @@ class ZkMemberScriptTest {
             assertThat(begun.exitCode()).as("%s", begun).isZero();
             assertThat(begun.out()).contains("restart it as it was started, with " + file);
             assertThat(here.zkServer("restart", file).exitCode()).isZero();
-            assertThat(here.zkServer("status", file).out()).endsWith("Mode: leader\n");
+            awaitMode(here, alone, "leader");
         }
     }
 
@@ -138,16 +145,24 @@ class ZkMemberScriptTest {
                             "Server 2 joins [1]",
                             "Server 2 is a member:",
                             "server.2=127.0.0.1:" + own + ":participant");
-            assertThat(here.zkServer("status", second.file().toString()).out()).endsWith("Mode: follower\n");
+            awaitMode(here, second, "follower");
 
             Outcome left = member(here, "--config", folderOfSecond, "leave");
             assertThat(left.exitCode()).as("%s", left).isZero();
             assertThat(left.out()).contains("Server 2 is no member any more");
-            assertThat(here.zkServer("status", first.file().toString()).out()).endsWith("Mode: leader\n");
+            awaitMode(here, first, "leader");
         }
     }
 
+    private static void awaitMode(Installed here, Installed.Configured server, String mode) {
+        Eventually.eventually(
+                Duration.ofSeconds(60),
+                () -> assertThat(here.zkServer("status", server.file().toString())
+                                .out())
+                        .endsWith("Mode: " + mode + "\n"));
+    }
+
     private static Outcome member(Installed here, String... arguments) throws Exception {
-        return here.run(Map.of(), here.script("zkMember.sh"), arguments);
+        return here.run(PATIENT, here.script("zkMember.sh"), arguments);
     }
 }
