@@ -55,4 +55,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Each mutation invalidates compiled code, so the optimizing compiler pays off only in long runs of seeds. -->
+    <profile>
+      <id>short-runs</id>
+      <activation>
+        <property>
+          <name>!seconds</name>
+        </property>
+      </activation>
+      <properties>
+        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn256m</argLine>
+      </properties>
+    </profile>
+  </profiles>
 </project>
