@@ -69,8 +69,7 @@ class LongAbsenceTest {
                 directory,
                 Collections.nCopies(3, Installation.paddock()),
                 0,
-                setup -> setup.shortLived()
-                        .jvm("-Xmx96m")
+                setup -> setup.jvm("-Xmx96m", "-XX:TieredStopAtLevel=1")
                         .property("zookeeper.txnLogSizeLimitInKb", "16384")
                         .property("zookeeper.snapshotSizeFactor", "0"))) {
             ensemble.startLedByTheThird(LIMIT);

@@ -33,7 +33,7 @@ class QuarantineTest {
                     client.blocking().create(NewNode.persistent("/n" + i).data("x" + i));
                 }
             }
-            ensemble.server(follower).kill();
+            ensemble.server(follower).stop(); // A kill could come before its log has caught up.
             Path data = files(ensemble.directoryOf(follower), "log.").get(0).getParent();
             for (Path log : files(ensemble.directoryOf(follower), "log.")) {
                 byte[] bytes = Files.readAllBytes(log);

@@ -40,6 +40,8 @@ class HeavyVoterTest {
                 setup -> setup.shortLived()
                         .config("tickTime", "200")
                         .config("initLimit", "10")
+                        .config("syncLimit", "50")
+                        .config("maxSessionTimeout", "40000")
                         .config("group.1", "1:2:3")
                         .config("weight.1", "10"));
         ensemble.start(LIMIT);
@@ -111,8 +113,8 @@ class HeavyVoterTest {
         try (Client client = Client.open(ensemble.server(newest).connectString())) {
             client.blocking().create(NewNode.persistent("/given-up"));
         }
+        loseDisk(1); // First, because a leader that stops would transfer its leadership, and begin another epoch.
         ensemble.server(newest).stop();
-        loseDisk(1);
         Files.createDirectory(data(1));
         try (DirectoryStream<Path> files = Files.newDirectoryStream(data(behind))) {
             for (Path file : files) {

@@ -28,6 +28,9 @@ class LargeRequestsTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int HEAP_MIB = 128;
 
+    /** No write at another server waits for it, and the leader disconnects it if it is a quarter of the heap behind. */
+    private static final int OBSERVER = 3;
+
     /** Just below 1/12 of the heap. */
     private static final int LARGEST_BYTES = (HEAP_MIB << 20) / 12 - 1_000;
 
@@ -54,10 +57,12 @@ class LargeRequestsTest {
             }
             for (long sid : ensemble.sids()) {
                 writeAndRead(ensemble.server(sid), LARGEST_BYTES);
+                awaitObserver(ensemble);
             }
-            fillTree(ensemble.server(1));
+            fillTree(ensemble.server(OBSERVER));
             for (long sid : ensemble.sids()) {
                 writeAndRead(ensemble.server(sid), LARGEST_BESIDE_FULL_TREE_BYTES);
+                awaitObserver(ensemble);
             }
 
             for (long sid : ensemble.sids()) {
@@ -66,6 +71,12 @@ class LargeRequestsTest {
                         .contains("Refused a request of ")
                         .doesNotContain("reads too slowly", "OutOfMemoryError");
             }
+        }
+    }
+
+    private static void awaitObserver(TestEnsemble ensemble) throws IOException {
+        try (RawClient client = RawClient.session(ensemble.server(OBSERVER).port())) {
+            assertThat(client.call(Op.SYNC, Requests.path("/")).err()).isZero();
         }
     }
 

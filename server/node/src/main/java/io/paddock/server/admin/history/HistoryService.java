@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -70,8 +72,10 @@ public final class HistoryService {
 
     private static final int WAITING_MAX = 4;
     private static final int IDLE_SECONDS = 10;
+    private static final int LOG_WAIT_SECONDS = 5;
 
     private final ServerView server;
+    private final Executor logThread;
     private final Disk disk;
     private final DataDirs directories;
     private final long memoryBytes;
@@ -80,8 +84,10 @@ public final class HistoryService {
     /** An export stays in the heap until its receiver has read it, so there is one at a time. */
     private final Semaphore exports = new Semaphore(1);
 
-    public HistoryService(ServerConfig config, ServerView server, Disk disk, long memoryBytes) {
+    /** {@code logThread} runs a task when all transactions that it has received are in the log. */
+    public HistoryService(ServerConfig config, ServerView server, Executor logThread, Disk disk, long memoryBytes) {
         this.server = server;
+        this.logThread = logThread;
         this.disk = disk;
         this.directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
@@ -148,8 +154,9 @@ public final class HistoryService {
 
     private <T> void run(Work<T> work, CompletableFuture<T> result) {
         try {
-            result.complete(work.run(
-                    new HistorySource(disk, directories, committedZxid(), memoryBytes, new SearchPace(result))));
+            long zxid = committedZxid();
+            awaitLog();
+            result.complete(work.run(new HistorySource(disk, directories, zxid, memoryBytes, new SearchPace(result))));
         } catch (Refused | CancellationException e) {
             result.completeExceptionally(e);
         } catch (PastSubtree.Unavailable e) {
@@ -173,6 +180,22 @@ public final class HistoryService {
         }
         requireQuorum();
         return zxid;
+    }
+
+    /** The other voters can commit a write before this server has logged it. A stalled disk must not hide the older history. */
+    private void awaitLog() {
+        CountDownLatch logged = new CountDownLatch(1);
+        logThread.execute(logged::countDown);
+        try {
+            if (!logged.await(LOG_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn(
+                        "A history search may miss the newest changes, because the transaction log is more than {} s behind. Ask another server.",
+                        LOG_WAIT_SECONDS);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+            throw new Refused(Refused.UNAVAILABLE, "The server is stopping");
+        }
     }
 
     private void requireQuorum() {

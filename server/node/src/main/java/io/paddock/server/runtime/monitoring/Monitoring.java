@@ -70,7 +70,11 @@ public final class Monitoring {
         BrowserGuard browsers = health.browsers();
         WholeData data = new WholeData(server, access, state, runMode.restoration());
         this.history = new HistoryService(
-                config, state, server.machine().disk(), server.memory().historyBytes());
+                config,
+                state,
+                task -> server.database().logThread().execute(task),
+                server.machine().disk(),
+                server.memory().historyBytes());
         Commands commands = new Commands(config, metrics, answers, state);
         this.clientPortCommands = new ClientPortCommands(commands, data, history, maintenance, browsers);
         this.words = new WordThread(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class HistoryServiceTest {
 
     private final CompletableFuture<Void> asked = new CompletableFuture<>();
     private final CompletableFuture<Mode> mode = new CompletableFuture<>();
+    private Executor logThread = Runnable::run;
     private HistoryService history;
 
     @AfterEach
@@ -71,6 +73,20 @@ class HistoryServiceTest {
         assertThat(status(history.search(ROOT))).isEqualTo(503);
     }
 
+    @Test
+    void aSearchAsksTheLogThreadAfterItKnowsWhatIsCommitted() throws IOException {
+        CompletableFuture<Boolean> afterStatus = new CompletableFuture<>();
+        logThread = task -> {
+            afterStatus.complete(asked.isDone());
+            task.run();
+        };
+        open();
+        mode.complete(Mode.FOLLOWER);
+
+        assertThat(status(history.search(ROOT))).isEqualTo(200);
+        assertThat(afterStatus).isCompletedWithValue(true);
+    }
+
     private void open() throws IOException {
         Files.createDirectory(directory.resolve("version-2"));
         Properties properties = new Properties();
@@ -87,7 +103,7 @@ class HistoryServiceTest {
                 return new StatusView(1, 0, 0, 0, -1, -1);
             }
         };
-        history = new HistoryService(accepted.config(), server, new FileDisk(), 1 << 20);
+        history = new HistoryService(accepted.config(), server, logThread, new FileDisk(), 1 << 20);
     }
 
     private static int status(CompletableFuture<?> result) {

@@ -282,6 +282,7 @@ class HealthEndpointsTest {
             });
             assertThat(get(port, "/readyz")).startsWith("503 failed");
             server.kill();
+            client.abandon().get(); // Otherwise the request would wait for the session timeout.
             assertThatThrownBy(lost::get).isNotNull();
         }
     }

@@ -53,7 +53,7 @@ class MemberWithoutDataTest {
             eventually(LIMIT, () -> assertThat(member.ask("srvr")).contains("not currently serving"));
             assertOpen(member, "without a leader");
 
-            member.kill();
+            member.stop(); // A kill could come before it has logged the session.
             member.begin();
             assertOpen(member, "restarted without a leader");
 
