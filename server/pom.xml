@@ -10,7 +10,7 @@
   <artifactId>paddock-distribution</artifactId>
   <packaging>pom</packaging>
   <name>Paddock distribution</name>
-  <description>Packs the four modules below this directory, the shell and the scripts into target/paddock, the archive and the .deb.</description>
+  <description>Packs the four modules below this directory, the shell and the scripts into target/paddock, the archives and the .deb.</description>
 
   <properties>
     <!-- The build directory of node and tools, where contents.xml finds their jars. -->
@@ -106,6 +106,7 @@
               <finalName>paddock-${project.version}</finalName>
               <descriptors>
                 <descriptor>src/assembly/archive.xml</descriptor>
+                <descriptor>src/assembly/zip.xml</descriptor>
               </descriptors>
             </configuration>
           </execution>
@@ -228,7 +229,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Beside the archive and the .deb, for sha512sum -c. -->
+            <!-- Beside the archives and the .deb, for sha512sum -c. -->
             <id>checksum</id>
             <phase>package</phase>
             <goals>
@@ -237,6 +238,8 @@
             <configuration>
               <target>
                 <checksum file="${project.build.directory}/paddock-${project.version}.tar.gz" algorithm="SHA-512"
+                          fileext=".sha512" pattern="{0}  {1}" forceoverwrite="true"/>
+                <checksum file="${project.build.directory}/paddock-${project.version}.zip" algorithm="SHA-512"
                           fileext=".sha512" pattern="{0}  {1}" forceoverwrite="true"/>
                 <checksum file="${project.build.directory}/paddock_${project.version}_all.deb" algorithm="SHA-512"
                           fileext=".sha512" pattern="{0}  {1}" forceoverwrite="true"/>

@@ -77,6 +77,12 @@ STEPS = [
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/")),
     Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",)),
     Step("clickhouse", f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore", ("src-test/clickhouse/",)),
+    Step(
+        "windows",
+        f"{BUILD} && src-test/windows/check",
+        ("src-test/windows/",),
+        programs=(("/usr/lib/wine/wine64", "wine64"),),
+    ),
     Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING),
     Step(
         "packages-install",

@@ -129,9 +129,10 @@ public final class Main {
             errors.error(properties.loginProblem() + " The shell continues without SASL authentication.");
         }
         // Only "paddock shell" sets it. zkCli.sh must not become a super user because ZOO_AUTH happens to be exported.
-        ConnectionSettings settings = properties
-                .settings(options.timeoutMs(), options.readOnly())
-                .withAuth(System.getenv().getOrDefault("PADDOCK_SHELL_AUTH", ""));
+        // paddock.cmd runs the shell in its own JVM, and sets the property.
+        String auth = System.getProperty("paddock.shell.auth", System.getenv().getOrDefault("PADDOCK_SHELL_AUTH", ""));
+        ConnectionSettings settings =
+                properties.settings(options.timeoutMs(), options.readOnly()).withAuth(auth);
         if (options.command().isEmpty() && streams.isConversation()) {
             try (TerminalConsole console = TerminalConsole.open(streams.err(), isRaw())) {
                 return converse(console, settings);

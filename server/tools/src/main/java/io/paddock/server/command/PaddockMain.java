@@ -210,7 +210,7 @@ public final class PaddockMain {
     }
 
     /** The message of these exceptions is only the file's name. */
-    static String describe(IOException e) {
+    public static String describe(IOException e) {
         if (e instanceof NoSuchFileException) {
             return e.getMessage() + " does not exist.";
         } else if (e instanceof AccessDeniedException) {

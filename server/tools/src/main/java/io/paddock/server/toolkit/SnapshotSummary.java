@@ -28,7 +28,9 @@ public final class SnapshotSummary {
 
     public static void main(String... args) {
         // bin/paddock passes --json in a variable, because the script's arguments and usage text are ZooKeeper's.
-        boolean json = !System.getenv().getOrDefault("PADDOCK_SUMMARY_JSON", "").isEmpty();
+        // paddock.cmd runs this class in its own JVM, and sets the property.
+        boolean json = Boolean.getBoolean("paddock.summary.json")
+                || !System.getenv().getOrDefault("PADDOCK_SUMMARY_JSON", "").isEmpty();
         Console.main((console, words) -> run(console, json, words), args);
     }
 

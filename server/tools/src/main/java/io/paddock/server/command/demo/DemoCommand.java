@@ -2,6 +2,7 @@ package io.paddock.server.command.demo;
 
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.command.local.ScriptStatus;
+import io.paddock.server.command.local.WindowsServer;
 import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -155,7 +156,8 @@ public final class DemoCommand implements Subcommand, Aliased {
         }
         if (!waiting.isEmpty()) {
             String ids = waiting.stream().map(server -> "" + server.id()).collect(Collectors.joining(" "));
-            print("Not serving yet: " + ids + ". To see why: zkEnsemble.sh --directory " + directory + " status\n");
+            String command = WindowsServer.isUsed(terminal) ? "paddock demo" : "zkEnsemble.sh";
+            print("Not serving yet: " + ids + ". To see why: " + command + " --directory " + directory + " status\n");
         }
         return waiting.isEmpty();
     }

@@ -5,11 +5,14 @@ import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import io.paddock.server.command.local.ScriptStatus;
 import io.paddock.server.command.local.ServerProcess;
+import io.paddock.server.command.local.WindowsServer;
+import io.paddock.server.command.local.WindowsSettings;
 import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,6 +64,9 @@ record DemoServer(int id, Path home) {
     /** Returns whether {@code start} or {@code stop} has succeeded. Only the script can run the server's environment files. It prints the result. */
     boolean run(String action, Terminal terminal) throws IOException, InterruptedException {
         terminal.rawOut().flush();
+        if (WindowsServer.isUsed(terminal)) {
+            return runOnWindows(action, terminal);
+        }
         String script = terminal.environment().get("ZOOBINDIR") + "/zkServer.sh";
         ProcessBuilder builder = new ProcessBuilder(script, "--config", home.toString(), action, "zoo.cfg");
         ServerProcess.restoreEnvironment(builder.environment());
@@ -69,6 +75,15 @@ record DemoServer(int id, Path home) {
         builder.environment().put("PADDOCK_SKIP_CONFIG_RECORD", "true");
         builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.DISCARD);
         return builder.start().waitFor() == 0;
+    }
+
+    private boolean runOnWindows(String action, Terminal terminal) throws IOException {
+        Map<String, String> variables = WindowsSettings.choose(terminal.environment(), home.toString(), "")
+                .environment();
+        variables.put("ZOO_LOG_DIR", home.toString());
+        variables.remove("PADDOCK_PID_FILE");
+        Terminal onlyResults = new Terminal(terminal.rawOut(), OutputStream.nullOutputStream(), variables);
+        return new WindowsServer(onlyResults, LocalConfig.read(config())).run(action);
     }
 
     ScriptStatus status() throws IOException {

@@ -174,7 +174,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
     }
 
     /** Returns an empty string if the file cannot be read. */
-    private static String text(Path file) {
+    static String text(Path file) {
         try {
             return new String(Files.readAllBytes(file), System.getProperty("native.encoding"));
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.paddock.server.command.local;
 
 import io.paddock.common.ScriptValues;
 import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -33,6 +34,7 @@ public final class ServerScript {
 
     private final StringBuilder intro = new StringBuilder();
     private final List<String> details = new ArrayList<>();
+    private String result = "";
 
     private ServerScript() {}
 
@@ -48,6 +50,7 @@ public final class ServerScript {
                 case "running" -> server.find().isPresent();
                 default -> throw new IllegalArgumentException(arguments[0]);
             };
+            ScriptValues.print("result", script.result);
             ScriptValues.print("succeeded", succeeded);
         } catch (IOException e) {
             script.details.add(e.getMessage());
@@ -58,13 +61,47 @@ public final class ServerScript {
         ScriptValues.print("details", script.details.isEmpty() ? "" : String.join("\n", script.details) + "\n");
     }
 
+    /** Prints what {@code zkServer.sh status} prints, and returns whether the server is serving. */
+    static boolean printStatus(ServerProcess server, Terminal terminal) {
+        ServerScript script = new ServerScript();
+        boolean isServing = script.status(server);
+        terminal.rawOut().print(script.intro);
+        script.printResult(terminal);
+        return isServing;
+    }
+
+    /** Does and prints what {@code zkServer.sh stop} does, and returns whether it has succeeded. */
+    static boolean printStop(ServerProcess server, boolean isDefault, String wait, Terminal terminal) {
+        ServerScript script = new ServerScript();
+        script.result = "FAILED";
+        terminal.rawOut().print("Stopping zookeeper ... ");
+        try {
+            return script.stop(server, isDefault, wait);
+        } catch (IOException e) {
+            script.details.add(e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            script.printResult(terminal);
+        }
+        return false;
+    }
+
+    private void printResult(Terminal terminal) {
+        details.forEach(terminal.rawErr()::println);
+        terminal.rawOut().println(result);
+    }
+
+    static Duration waitLimit(String seconds) {
+        return Duration.ofSeconds(seconds.matches("[0-9]{1,9}") ? Long.parseLong(seconds) : 60);
+    }
+
     private boolean stop(ServerProcess server, boolean isDefault, String wait)
             throws IOException, InterruptedException {
         // The server may have been started before there was a configuration.
         ServerProcess first = new ServerProcess(LocalConfig.read(""), server.defaultData(), "");
         boolean isFirst = isDefault && Files.notExists(server.pidFile()) && Files.exists(first.pidFile());
-        Duration limit = Duration.ofSeconds(wait.matches("[0-9]{1,9}") ? Long.parseLong(wait) : 60);
-        ScriptValues.print("result", (isFirst ? first : server).stop(limit, details::add));
+        result = (isFirst ? first : server).stop(waitLimit(wait), details::add);
         return true;
     }
 
@@ -72,8 +109,7 @@ public final class ServerScript {
         ConfigQuery config = server.config().values();
         intro.append(config.portSearch());
         if (config.port().isEmpty()) {
-            ScriptValues.print(
-                    "result", "Unable to find either secure or unsecure client port in any configs. Terminating.");
+            result = "Unable to find either secure or unsecure client port in any configs. Terminating.";
             return false;
         }
         intro.append("Client port found: " + config.port() + ". Client address: " + config.address() + ". Client SSL: "
@@ -84,7 +120,7 @@ public final class ServerScript {
         if (status.failure() != null) {
             explain(server, status.failure().getCause());
         }
-        ScriptValues.print("result", status.result());
+        result = status.result();
         return status.server().isServing();
     }
 
@@ -97,8 +133,7 @@ public final class ServerScript {
         if (server.config().values().isSecure() && (tlsFailed || closed) && !hasStores) {
             intro.append(TLS_ADVICE);
         }
-        String[] loading =
-                ServerProcess.firstLine(server.dataFile("paddock.loading")).split(" ", 2);
+        String[] loading = ServerProcess.firstLine(server.dataFile("paddock.loading")).split(" ", 2);
         Optional<ProcessHandle> process = server.find();
         if (loading.length == 2 && server.process(loading[0]).isPresent()) {
             details.add("Process " + loading[0] + " is starting. " + loading[1]);

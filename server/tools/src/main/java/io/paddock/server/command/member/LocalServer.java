@@ -1,6 +1,8 @@
 package io.paddock.server.command.member;
 
 import io.paddock.server.command.local.ServerProcess;
+import io.paddock.server.command.local.WindowsServer;
+import io.paddock.server.command.local.WindowsSettings;
 import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Exit;
@@ -68,8 +70,14 @@ class LocalServer {
         return !status.response().isEmpty() || status.failedWith(SSLException.class);
     }
 
-    /** Runs {@code zkServer.sh}. */
+    /** Runs an action of {@code zkServer.sh}. */
     Exit run(String action) throws IOException {
+        if (WindowsServer.isUsed(terminal)) {
+            if (action.equals("restart")) {
+                recordConfiguration();
+            }
+            return new WindowsServer(terminal, LocalConfig.read(config)).run(action) ? Exit.OK : Exit.FAILED;
+        }
         // Only a join uses start. Its rollback may remove the configuration, so it is recorded later.
         Map<String, String> variables =
                 action.equals("start") ? Map.of("PADDOCK_SKIP_CONFIG_RECORD", "true") : Map.of();
@@ -78,14 +86,21 @@ class LocalServer {
 
     /** Stops the server, even if the user presses Ctrl-C again. */
     Exit stopDespiteSignals() throws IOException {
-        return Files.notExists(finder().pidFile())
-                ? Exit.OK
+        if (Files.notExists(finder().pidFile())) {
+            return Exit.OK;
+        }
+        return WindowsServer.isUsed(terminal)
+                ? run("stop")
                 : bash("trap '' INT TERM HUP; exec \"$0/zkServer.sh\" stop \"$1\"");
     }
 
     /** From then on the installation refuses to run with the built-in defaults. */
     void recordConfiguration() throws IOException {
-        bash(". \"$0/zkDefaults.sh\"; record_config \"$1\"");
+        if (WindowsServer.isUsed(terminal)) {
+            new WindowsSettings(terminal.environment()).recordConfiguration(config);
+        } else {
+            bash(". \"$0/zkDefaults.sh\"; record_config \"$1\"");
+        }
     }
 
     private Exit bash(String commands) throws IOException {

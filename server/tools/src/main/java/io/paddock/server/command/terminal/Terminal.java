@@ -61,11 +61,15 @@ public final class Terminal {
     }
 
     public static Terminal ofProcess() {
+        return ofProcess(System.getenv());
+    }
+
+    public static Terminal ofProcess(Map<String, String> environment) {
         String encoding = System.getProperty("native.encoding");
         return new Terminal(
                 new FileOutputStream(FileDescriptor.out),
                 new FileOutputStream(FileDescriptor.err),
-                System.getenv(),
+                environment,
                 Charset.isSupported(encoding) ? Charset.forName(encoding) : StandardCharsets.US_ASCII,
                 System.getProperty("paddock.toolkit.terminals", ""));
     }

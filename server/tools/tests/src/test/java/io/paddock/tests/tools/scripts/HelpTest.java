@@ -100,6 +100,7 @@ class HelpTest extends WithOneServer {
     void everyScriptIsCovered() throws IOException {
         try (Stream<Path> files = Files.list(Installation.repository().resolve("bin"))) {
             assertThat(files.map(file -> file.getFileName().toString()))
+                    .filteredOn(name -> !name.endsWith(".cmd")) // src-test/windows/check runs them.
                     .containsExactlyInAnyOrderElementsOf(Stream.concat(
                                     tools().map(Tool::script),
                                     Stream.concat(

@@ -1,0 +1,98 @@
+package io.paddock.server.command.windows;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A command line of {@code paddock.cmd}, split by the rules of {@code bin/paddock}.
+ *
+ * @param command the subcommand; empty if there is none
+ * @param options the values of {@code --config} and of the connection's options, by their long names
+ * @param arguments the subcommand's other arguments
+ * @param rest the words from {@code --} on, or the shell's command
+ */
+record Invocation(String command, Map<String, String> options, List<String> arguments, List<String> rest) {
+
+    static final String CONFIG = "--config";
+    static final String USER = "--user";
+    static final String AUTH_FILE = "--auth-file";
+    static final String SERVER = "--server";
+    static final String PROPERTIES = "--client-configuration";
+
+    private static final Set<String> COMMON = Set.of(CONFIG, USER, AUTH_FILE, SERVER, PROPERTIES);
+    private static final Set<String> SHELL_OPTIONS_WITH_VALUE =
+            Set.of("--timeout", "-timeout", "--log", "--output", "-client-configuration");
+
+    static Invocation parse(List<String> line) {
+        String command = "";
+        Map<String, String> options = new LinkedHashMap<>();
+        List<String> arguments = new ArrayList<>();
+        Deque<String> words = new ArrayDeque<>(line);
+        while (!words.isEmpty() && !words.peek().equals("--")) {
+            boolean isShell = command.equals("shell");
+            if (isShell && !words.peek().startsWith("-")) {
+                break;
+            }
+            String word = words.remove();
+            String[] parts = word.split("=", 2);
+            String name = word.equals("-s") || (isShell && word.equals("-server")) ? SERVER : parts[0];
+            if (COMMON.contains(name) && (parts.length == 2 || !words.isEmpty())) {
+                options.put(name, parts.length == 2 ? parts[1] : words.remove());
+            } else if (isShell && SHELL_OPTIONS_WITH_VALUE.contains(word) && !words.isEmpty()) {
+                arguments.add(word.equals("--timeout") ? "-timeout" : word);
+                arguments.add(words.remove());
+            } else if (command.isEmpty() && !word.startsWith("-")) {
+                command = word;
+            } else {
+                arguments.add(word);
+            }
+        }
+        return new Invocation(command, options, arguments, List.copyOf(words));
+    }
+
+    String option(String name) {
+        return options.getOrDefault(name, "");
+    }
+
+    /** Returns the subcommand and its first argument, such as {@code backup take}. */
+    String action() {
+        return arguments.isEmpty() ? command : command + " " + arguments.get(0);
+    }
+
+    boolean wantsHelp() {
+        return arguments.contains("-h") || arguments.contains("--help");
+    }
+
+    boolean asksForPassword() {
+        return !wantsHelp()
+                && option(USER).matches("[^:]+")
+                && !options.containsKey(AUTH_FILE)
+                && !command.matches("start|stop|restart|run|init|purge|log|demo|backup|snapshot|inspect");
+    }
+
+    /** Whether only {@code PaddockMain} can honor or reject the options: {@code stop --server zk2} must not stop this machine's server. */
+    boolean needsParser() {
+        return wantsHelp()
+                || options.containsValue("")
+                || (options.containsKey(USER) && !asksForPassword())
+                || (!command.equals("shell") && !Set.of(CONFIG).containsAll(options.keySet()));
+    }
+
+    /** Returns the arguments for {@code PaddockMain}. A wrong {@code --user} loses its value, which may hold a password. */
+    String[] forParser() {
+        List<String> words = new ArrayList<>(command.isEmpty() ? List.of() : List.of(command));
+        words.addAll(arguments);
+        options.forEach((name, value) -> {
+            if (!name.equals(USER) || !asksForPassword()) {
+                words.addAll(List.of(name, name.equals(USER) ? "wrong" : value));
+            }
+        });
+        words.addAll(rest);
+        return words.toArray(String[]::new);
+    }
+}

@@ -1,0 +1,214 @@
+package io.paddock.server.command.windows;
+
+import io.paddock.common.TextFile;
+import io.paddock.server.admin.Version;
+import io.paddock.server.command.PaddockMain;
+import io.paddock.server.command.local.WindowsServer;
+import io.paddock.server.command.local.WindowsSettings;
+import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.command.terminal.Terminal;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the program of a {@code .cmd} script. Only a server gets a process of its own, so the user's arguments are never quoted a second time.
+ * Used by the main thread.
+ */
+public final class WindowsMain {
+
+    private static final String SERVER_ACTIONS = "start|start-foreground|stop|restart|status|version";
+
+    private static final Map<String, String> MAIN_CLASSES = Map.of(
+            "zkCli", "io.paddock.client.cli.Main",
+            "zkTxnLogToolkit", "org.apache.zookeeper.server.persistence.TxnLogToolkit",
+            "zkSnapShotToolkit", "org.apache.zookeeper.server.SnapshotFormatter",
+            "zkSnapshotComparer", "org.apache.zookeeper.server.SnapshotComparer",
+            "zkSnapshotRecursiveSummaryToolkit", "org.apache.zookeeper.server.SnapshotRecursiveSummary");
+
+    private final WindowsSettings settings;
+    private final Terminal terminal;
+
+    private WindowsMain(Map<String, String> environment, String configDirectory, String configFile) {
+        settings = WindowsSettings.choose(environment, configDirectory, configFile);
+        terminal = Terminal.ofProcess(settings.environment());
+    }
+
+    /** Takes the script's name without {@code .cmd}, and then the script's arguments. */
+    public static void main(String[] line) throws InterruptedException, ReflectiveOperationException {
+        List<String> arguments = List.of(line).subList(1, line.length);
+        int code = Exit.FAILED.code();
+        try {
+            setProperties(WindowsSettings.choose(System.getenv(), "", ""));
+            code = switch (line[0]) {
+                case "zkServer" -> zkServer(Invocation.parse(arguments));
+                case "paddock" -> paddock(Invocation.parse(arguments));
+                default -> runMainClass(line[0], arguments);
+            };
+        } catch (IOException e) {
+            Terminal.ofProcess().error(PaddockMain.describe(e));
+        } catch (InvalidPathException e) {
+            Terminal.ofProcess().error(e.getMessage() + ". A path in quotes must not end with a backslash.");
+        }
+        System.exit(code);
+    }
+
+    /** Takes only the properties of {@code JVMFLAGS}: its other flags may claim the server's heap or ports. */
+    private static void setProperties(WindowsSettings settings) {
+        for (String flag : settings.flags("JVMFLAGS")) {
+            if (flag.matches("-D[^=].*")) {
+                String[] parts = flag.substring(2).split("=", 2);
+                System.setProperty(parts[0], parts.length == 2 ? parts[1] : "");
+            }
+        }
+        setDefault("zookeeper.log.dir", settings.variable("ZOO_LOG_DIR"));
+        setDefault("logback.statusListenerClass", "ch.qos.logback.core.status.NopStatusListener");
+        setDefault("io.netty.jfr.enabled", "false");
+        setDefault("jdk.console", "java.base"); // Otherwise Java 22 to 24 take a pipe for a console.
+    }
+
+    private static void setDefault(String property, String value) {
+        System.getProperties().putIfAbsent(property, value);
+    }
+
+    /** Without an action the server runs in the foreground, as ZooKeeper's does. */
+    private static int zkServer(Invocation call) throws IOException, InterruptedException {
+        String action = call.command().isEmpty() ? "start-foreground" : call.command();
+        String file = call.arguments().isEmpty() ? "" : call.arguments().get(0);
+        if (!action.matches(SERVER_ACTIONS)
+                || call.needsParser()
+                || call.arguments().size() > 1
+                || file.startsWith("-")) {
+            System.err.println("Usage: zkServer.cmd [--config <conf-dir>] [{" + SERVER_ACTIONS + "} [<config file>]]");
+            return (call.wantsHelp() ? Exit.OK : Exit.USAGE).code();
+        } else if (action.equals("version")) {
+            Version.main(new String[0]);
+            return Exit.OK.code();
+        }
+        return new WindowsMain(System.getenv(), call.option(Invocation.CONFIG), file).controlServer(action);
+    }
+
+    private int controlServer(String action) throws IOException, InterruptedException {
+        LocalConfig config = LocalConfig.read(terminal);
+        if (!action.matches("stop|status")) {
+            settings.checkDefaults();
+            if (config.file() != null) {
+                settings.recordConfiguration(config.file());
+            }
+        }
+        terminal.note("Using config: " + (config.file() == null ? "built-in defaults, because there is no " : "")
+                + settings.variable("PADDOCK_CONFIG_FILE"));
+        WindowsServer server = new WindowsServer(terminal, config);
+        if (action.equals("start-foreground")) {
+            return server.runInForeground();
+        }
+        return (server.run(action) ? Exit.OK : Exit.FAILED).code();
+    }
+
+    private static int paddock(Invocation call) throws IOException, InterruptedException, ReflectiveOperationException {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        if (call.asksForPassword()) {
+            environment.keySet().removeIf("ZOO_AUTH"::equalsIgnoreCase);
+            environment.put("ZOO_AUTH", askForCredentials(call.option(Invocation.USER)));
+        }
+        WindowsMain main = new WindowsMain(environment, call.option(Invocation.CONFIG), "");
+        return call.needsParser() ? main.runParser(call) : main.dispatch(call);
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // With jdk.console=java.base, every Java returns null for a pipe.
+    private static String askForCredentials(String user) throws IOException {
+        Console console = System.console();
+        char[] password = console == null ? null : console.readPassword("Password of %s: ", user);
+        if (password == null) {
+            throw new IOException(
+                    "--user cannot ask for the password if input or output is redirected. Use --auth-file.");
+        }
+        return "digest " + user + ":" + new String(password);
+    }
+
+    private int dispatch(Invocation call) throws IOException, InterruptedException, ReflectiveOperationException {
+        List<String> words = new ArrayList<>(call.arguments());
+        words.addAll(call.rest());
+        return switch (call.command()) {
+            case "start", "stop", "restart" -> words.isEmpty() ? controlServer(call.command()) : runParser(call);
+            case "run" -> words.isEmpty() ? controlServer("start-foreground") : runParser(call);
+            case "log" -> words.isEmpty() ? runParser(call) : runMainClass("zkTxnLogToolkit", words);
+            case "snapshot" -> snapshot(call, words);
+            case "shell" -> shell(call, words);
+            default -> runParser(call);
+        };
+    }
+
+    private int snapshot(Invocation call, List<String> words)
+            throws IOException, InterruptedException, ReflectiveOperationException {
+        String tool = words.stream()
+                .filter(word -> !word.equals("--json"))
+                .findFirst()
+                .orElse("");
+        words.remove(tool);
+        return switch (tool) {
+            case "dump" -> {
+                words.replaceAll(word -> word.equals("--json") ? "-json" : word);
+                yield runMainClass("zkSnapShotToolkit", words);
+            }
+            case "summary" -> {
+                System.setProperty("paddock.summary.json", Boolean.toString(words.removeIf("--json"::equals)));
+                yield runMainClass("zkSnapshotRecursiveSummaryToolkit", words);
+            }
+            case "compare" -> runMainClass("zkSnapshotComparer", words);
+            default -> runParser(call);
+        };
+    }
+
+    private int shell(Invocation call, List<String> words) throws IOException, ReflectiveOperationException {
+        String authFile = call.option(Invocation.AUTH_FILE);
+        String credentials = authFile.isEmpty()
+                ? settings.variable("ZOO_AUTH")
+                : TextFile.read(Path.of(authFile), StandardCharsets.UTF_8).strip();
+        System.setProperty("paddock.shell.auth", credentials);
+        if (!call.option(Invocation.PROPERTIES).isEmpty()) {
+            words.addAll(0, List.of("-client-configuration", call.option(Invocation.PROPERTIES)));
+        }
+        String server = call.option(Invocation.SERVER);
+        words.addAll(
+                0,
+                List.of(
+                        "-server",
+                        server.isEmpty()
+                                ? LocalConfig.read(terminal).clientAddress().toString()
+                                : server));
+        return runMainClass("zkCli", words);
+    }
+
+    private int runParser(Invocation call) throws IOException, InterruptedException {
+        if (!call.wantsHelp() && call.action().matches("purge( .*)?|backup (take|restore)|member begin")) {
+            settings.checkDefaults();
+        }
+        if (call.command().matches("backup|member")) {
+            setDefault("zookeeper.console.threshold", "ERROR");
+        } else if (!call.command().equals("purge")) {
+            setDefault("slf4j.internal.verbosity", "WARN");
+            setDefault("slf4j.provider", "io.paddock.client.cli.NoLog");
+        }
+        return PaddockMain.run(terminal, call.forParser());
+    }
+
+    /** A program that fails exits by itself. */
+    private static int runMainClass(String script, List<String> arguments) throws ReflectiveOperationException {
+        if (!script.equals("zkCli")) {
+            setDefault("zookeeper.console.threshold", "ERROR");
+        }
+        Object words = arguments.toArray(String[]::new);
+        Class.forName(MAIN_CLASSES.get(script))
+                .getMethod("main", String[].class)
+                .invoke(null, words);
+        return Exit.OK.code();
+    }
+}
