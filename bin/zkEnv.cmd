@@ -29,7 +29,8 @@ set JAVA="%PADDOCK_JAVA%"
 set "PADDOCK_JAVA_VERSION=17"
 for %%R in ("%PADDOCK_JAVA%\..\..\release") do set "PADDOCK_JAVA_RELEASE=%%~fR"
 if not exist "%PADDOCK_JAVA_RELEASE%" goto find_jars
-for /f "usebackq tokens=1,2 delims==" %%A in ("%PADDOCK_JAVA_RELEASE%") do if "%%A"=="JAVA_VERSION" set "PADDOCK_JAVA_VERSION=%%~B"
+for /f "usebackq tokens=1,2 delims==" %%A in ("%PADDOCK_JAVA_RELEASE%") do if "%%A"=="JAVA_VERSION" set "PADDOCK_JAVA_VERSION=%%B"
+set "PADDOCK_JAVA_VERSION=%PADDOCK_JAVA_VERSION:"=%"
 for /f "delims=.-" %%A in ("%PADDOCK_JAVA_VERSION%") do set "PADDOCK_JAVA_VERSION=%%A"
 if %PADDOCK_JAVA_VERSION% geq 17 goto find_jars
 >&2 echo Error: Paddock needs Java 17 or newer, and "%PADDOCK_JAVA%" is older. Set JAVA_HOME to a newer one.

@@ -133,7 +133,8 @@ public final class ServerScript {
         if (server.config().values().isSecure() && (tlsFailed || closed) && !hasStores) {
             intro.append(TLS_ADVICE);
         }
-        String[] loading = ServerProcess.firstLine(server.dataFile("paddock.loading")).split(" ", 2);
+        String[] loading =
+                ServerProcess.firstLine(server.dataFile("paddock.loading")).split(" ", 2);
         Optional<ProcessHandle> process = server.find();
         if (loading.length == 2 && server.process(loading[0]).isPresent()) {
             details.add("Process " + loading[0] + " is starting. " + loading[1]);

@@ -20,7 +20,7 @@ public record WindowsSettings(Map<String, String> environment) {
 
     private static final Pattern FLAG = Pattern.compile("(?:[^\\s\"]++|\"[^\"]*+\"?)++");
 
-    /** Adds the variables that {@code bin/paddock} would export. The user's choices of a directory and a file may be empty. */
+    /** Makes a modifiable copy with the variables that {@code bin/paddock} would export. The user's choices of a directory and a file may be empty. */
     public static WindowsSettings choose(Map<String, String> environment, String directory, String file) {
         Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         variables.putAll(environment);
