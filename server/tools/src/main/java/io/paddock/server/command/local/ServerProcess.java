@@ -148,6 +148,9 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         }
         Path base = hasProc ? proc.resolve("cwd") : Path.of("");
         Path named = base.resolve(words[words.length - 1]);
+        if (!named.isAbsolute()) {
+            return wasRecorded(process); // Without /proc, the working directory of the process is unknown.
+        }
         try {
             return isSame(named, config.file())
                     || isSame(named, dataDir())

@@ -192,6 +192,25 @@ class ZkServerScriptTest extends WithOneServer {
     }
 
     @Test
+    void aServerThatWasStartedWithARelativePathIsStoppedFromAnotherDirectory() throws IOException {
+        Outcome start = paddock.run(
+                Map.of(),
+                Bash.executable(),
+                "-c",
+                "cd \"$1\" && \"$0\" start ./zoo.cfg",
+                paddock.script("zkServer.sh").toString(),
+                server.file().getParent().toString());
+        assertThat(start.exitCode()).as("%s", start).isZero();
+        ProcessHandle process = ProcessHandle.of(server.pid()).orElseThrow();
+        try {
+            assertThat(paddock.zkServer("stop", server.file().toString()))
+                    .isEqualTo(new Outcome(0, "Stopping zookeeper ... STOPPED\n", server.preamble()));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
     void questionsWriteNothing() throws IOException {
         for (String action : new String[] {"status", "stop", "version"}) {
             paddock.zkServer(action, server.file().toString());
