@@ -56,13 +56,13 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
         Path here = resolve("", mangled);
         String expected = "/ or \\\\ in a path";
         if (meant != null && here != null) {
-            boolean inUse = isData ? hasData(here) || Files.exists(here.resolve("myid")) : Files.isRegularFile(here);
+            Path other = isData ? findOtherData(mangled, meant) : null;
+            boolean inUse = isData ? hasData(here) || (other == null && Files.exists(here.resolve("myid"))) : Files.isRegularFile(here);
             if (inUse && !hasData(meant) && !isSame(here, meant)) {
                 String text = "Using the existing " + here + ", as ZooKeeper does, which drops single backslashes";
                 problems.add(new Problem(Severity.WARN, written, text, expected));
                 return false;
             }
-            Path other = isData ? findOtherData(mangled, meant) : null;
             if (other != null) {
                 String text = "There is data in " + other + ", because ZooKeeper drops single backslashes. Set "
                         + written.key() + " to the directory that you want to use";

@@ -78,6 +78,13 @@ class WindowsPathsTest {
     }
 
     @Test
+    void aMyidFileDoesNotHideDataInAnotherDirectory() throws IOException {
+        create("C:zkdata/myid");
+        create("zookeeper/bin/C:zkdata/version-2/log.1");
+        assertRefusedFor("zookeeper/bin/C:zkdata");
+    }
+
+    @Test
     void twoNamesOfOneDirectoryAreNoConflict() throws IOException {
         create("C:zkdata/version-2/log.1");
         Files.createSymbolicLink(folder.resolve("C:\\zk\\data"), folder.resolve("C:zkdata"));

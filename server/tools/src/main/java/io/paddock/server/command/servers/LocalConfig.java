@@ -2,10 +2,12 @@ package io.paddock.server.command.servers;
 
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
+import io.paddock.common.Platform;
 import io.paddock.common.TextFile;
 import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,12 +48,20 @@ public record LocalConfig(Path file, ConfigQuery values) {
                             ? "There is no zoo.cfg. Name the data directory, or pass --config."
                             : "there is no dataDir in " + file);
         }
-        return Path.of(directory);
+        return unambiguous(directory);
     }
 
     public Path dataLogDir() throws IOException {
         String directory = values.value(Keys.DATA_LOG_DIR);
-        return directory.isEmpty() ? dataDir() : Path.of(directory);
+        return directory.isEmpty() ? dataDir() : unambiguous(directory);
+    }
+
+    /** Throws if the server would refuse a Windows path with two meanings, so that no tool changes the wrong data. */
+    private Path unambiguous(String directory) throws IOException {
+        if (Platform.WINDOWS && file != null) {
+            PropertyLines.withEscapedPaths(TextFile.read(file, StandardCharsets.ISO_8859_1), file.toString());
+        }
+        return Path.of(directory);
     }
 
     /** Returns where a client on this machine connects. */
