@@ -57,7 +57,9 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
         String expected = "/ or \\\\ in a path";
         if (meant != null && here != null) {
             Path other = isData ? findOtherData(mangled, meant) : null;
-            boolean inUse = isData ? hasData(here) || (other == null && Files.exists(here.resolve("myid"))) : Files.isRegularFile(here);
+            boolean inUse = isData
+                    ? hasData(here) || (other == null && Files.exists(here.resolve("myid")))
+                    : Files.isRegularFile(here);
             if (inUse && !hasData(meant) && !isSame(here, meant)) {
                 String text = "Using the existing " + here + ", as ZooKeeper does, which drops single backslashes";
                 problems.add(new Problem(Severity.WARN, written, text, expected));
