@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * A server's access policy at one moment.
  *
  * @param reloadError why the file cannot be used now, or null
- * @param startedMs when the server began to observe, by the wall clock
+ * @param startedMs when the current mode began, by the wall clock; only audit mode observes use
  * @param changedMs when the grants or networks last changed, which clears the observed refusals
  * @param reports waits for the event loops
  */

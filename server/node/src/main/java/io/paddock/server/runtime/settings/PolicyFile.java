@@ -24,8 +24,9 @@ public final class PolicyFile {
     /** About 15,000 grants. */
     private static final int BYTES_MAX = 1 << 20;
 
-    /** {@code error} says why the file cannot be used now, or is null. {@code changedMs} is when the fingerprint last changed. */
-    record State(Policy policy, long changedMs, String error) {}
+    /** {@code error} says why the file cannot be used now, or is null. {@code changedMs} is when the fingerprint last changed, and {@code
+     * modeChangedMs} when the mode did. */
+    record State(Policy policy, long changedMs, long modeChangedMs, String error) {}
 
     private final Path file;
     private final AccessRules schemes;
@@ -87,14 +88,16 @@ public final class PolicyFile {
                         "{}. The server keeps the previous policy, but would not start with this file.",
                         e.getMessage());
             }
-            state = new State(last.policy, last.changedMs, e.getMessage());
+            state = new State(last.policy, last.changedMs, last.modeChangedMs, e.getMessage());
         }
     }
 
     private void use(Policy next) {
         State last = state;
         boolean same = last != null && last.policy.fingerprint().equals(next.fingerprint());
-        state = new State(next, same ? last.changedMs : System.currentTimeMillis(), null);
+        boolean sameMode = last != null && last.policy.isEnforced() == next.isEnforced();
+        long nowMs = System.currentTimeMillis();
+        state = new State(next, same ? last.changedMs : nowMs, sameMode ? last.modeChangedMs : nowMs, null);
         LOG.info(
                 "Loaded the access policy {}: mode {}, fingerprint {}, grants: {}",
                 file,

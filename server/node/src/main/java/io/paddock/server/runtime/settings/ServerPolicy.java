@@ -50,7 +50,6 @@ public final class ServerPolicy implements AutoCloseable {
     private final PolicyGuard shared;
 
     private final long guardBytes;
-    private final long startedMs = System.currentTimeMillis();
     private final Map<Object, PolicyGuard> byLoop = new ConcurrentHashMap<>();
     private final LongAdder requests = new LongAdder();
     private final LongAdder events = new LongAdder();
@@ -150,7 +149,7 @@ public final class ServerPolicy implements AutoCloseable {
                 superUsers(),
                 config.policyFile().toString(),
                 state.error(),
-                startedMs,
+                state.modeChangedMs(),
                 state.changedMs(),
                 () -> {
                     List<PolicyGuard.Report> reports = new ArrayList<>(ofLoops.get());
