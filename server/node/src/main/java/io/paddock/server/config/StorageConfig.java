@@ -1,7 +1,6 @@
 package io.paddock.server.config;
 
 import io.paddock.server.config.keys.Keys;
-import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.storage.snapshot.Compression;
@@ -55,7 +54,8 @@ public record StorageConfig(
         int commitLogTxns,
         long commitLogBytes,
         double snapshotSizeFactor,
-        boolean trustMissingAcls) {
+        boolean trustMissingAcls,
+        boolean directIo) {
 
     private static final double SNAPSHOT_SIZE_FACTOR = 0.33;
 
@@ -67,11 +67,6 @@ public record StorageConfig(
                     "dataDir is not set",
                     "the directory for snapshots and logs");
             dataDir = Path.of("");
-        }
-        Setting uncachedLog = settings.find(Keys.UNCACHED_LOG);
-        if (uncachedLog != null) {
-            settings.report(
-                    Severity.INFO, uncachedLog, "This setting has no effect; Paddock does not use direct I/O", null);
         }
         Path dataLogDir = settings.directory(Keys.DATA_LOG_DIR);
         return new StorageConfig(
@@ -97,7 +92,8 @@ public record StorageConfig(
                 settings.atLeast(Keys.COMMIT_LOG_COUNT, 500, "commitLogCount is reset to 500", "500 or more"),
                 commitLogBytes(settings),
                 snapshotSizeFactor(settings),
-                settings.flag(Keys.TRUST_MISSING_ACLS));
+                settings.flag(Keys.TRUST_MISSING_ACLS),
+                settings.flag(Keys.UNCACHED_LOG));
     }
 
     /** Who sets the number of transactions means that number. */

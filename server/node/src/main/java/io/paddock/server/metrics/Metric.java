@@ -304,6 +304,8 @@ public enum Metric {
     DISK_RECLAIM_DELAY_MS(Kind.SUMMARY),
     /** Microseconds that a batch waited for more transactions before its fsync. Counts only batches that waited, which happens on slow disks. Paddock only. */
     GROUP_COMMIT_DELAY_US(Kind.SUMMARY),
+    /** Bytes of the transaction log that bypassed the page cache. Paddock only. */
+    LOG_DIRECT_IO_BYTES(Kind.COUNTER),
     /** Utilization of the log thread. It can be near 1 under any steady write load, so judge the disk by {@code fsynctime}. Paddock only. */
     LOG_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** CPU utilization of the busiest client I/O thread. Paddock only. */
@@ -355,6 +357,8 @@ public enum Metric {
      * during that time too. Paddock only.
      */
     APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),
+    /** Times that an idle server prepared or applied a write without waking the replica thread. Always 0 in an ensemble. Paddock only. */
+    INLINE_STEPS(Kind.COUNTER),
 
     // ### Throttling metrics
 

@@ -143,14 +143,12 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void theDirectIoSettingIsAcceptedAndReportedAsIneffective() throws IOException {
+    void directIoCanBeTurnedOff() throws IOException {
+        assertThat(((ConfigResult.Accepted) read(SMALLEST)).config().storage().directIo())
+                .isTrue();
         systemProperties.setProperty("paddock.uncachedLog", "false");
-        ConfigResult result = read(SMALLEST);
-        assertThat(result).isInstanceOf(ConfigResult.Accepted.class);
-        assertThat(result.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.text()).isEqualTo("This setting has no effect; Paddock does not use direct I/O");
-            assertThat(problem.severity()).isEqualTo(Severity.INFO);
-        });
+        assertThat(((ConfigResult.Accepted) read(SMALLEST)).config().storage().directIo())
+                .isFalse();
     }
 
     @Test

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -104,7 +106,7 @@ public final class FileDisk implements Disk {
                 file,
                 Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
                 ownerOnly ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[0]);
-        return new OpenFile(channel);
+        return new OpenFile(channel, file, identity(file));
     }
 
     /** Null where the system does not tell. */
@@ -170,7 +172,39 @@ public final class FileDisk implements Disk {
         }
     }
 
-    private record OpenFile(FileChannel channel) implements DiskFile {
+    /** Returns null unless the file system is known to keep direct and cached writes to one file consistent. */
+    private static FileChannel tryOpenDirectChannel(Path file) {
+        try {
+            FileStore store = Files.getFileStore(file);
+            if (!Set.of("ext4", "xfs").contains(store.type()) || store.getBlockSize() != DiskFile.DIRECT_BLOCK_BYTES) {
+                return null;
+            }
+            // A custom runtime image may lack the module jdk.unsupported.
+            Object direct = Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+            return FileChannel.open(file, StandardOpenOption.WRITE, (OpenOption) direct);
+        } catch (IOException | ReflectiveOperationException | UnsupportedOperationException e) {
+            return null; // A cached write is as safe, and reports a fault of the disk.
+        }
+    }
+
+    /** The path and the key are null unless this disk has created the file. */
+    private record OpenFile(FileChannel channel, Path path, Object key) implements DiskFile {
+
+        OpenFile(FileChannel channel) {
+            this(channel, null, null);
+        }
+
+        @Override
+        public DiskFile tryOpenDirect() throws IOException {
+            FileChannel direct = key == null ? null : tryOpenDirectChannel(path);
+            if (direct != null && !key.equals(identity(path))) {
+                direct.close(); // Another file has taken the name.
+                return null;
+            }
+            return direct == null ? null : new OpenFile(direct);
+        }
 
         @Override
         public long size() throws IOException {

@@ -55,6 +55,9 @@ public final class SimDisk implements Disk {
     private int forcesUntilFailure = -1;
     private int changesUntilPowerLoss = -1;
     private long forces;
+    private boolean supportsDirectIo;
+    private String directFailure;
+    private long directBytes;
     private long bytesWritten;
 
     private long bytesRead;
@@ -117,6 +120,16 @@ public final class SimDisk implements Disk {
      */
     public void losePowerAfter(int changes) {
         changesUntilPowerLoss = changes;
+    }
+
+    /** Each direct write fails with this message, unless it is null. */
+    public void supportDirectIo(String failure) {
+        supportsDirectIo = true;
+        directFailure = failure;
+    }
+
+    public long directBytes() {
+        return directBytes;
     }
 
     public long bytesRead() {
@@ -448,6 +461,24 @@ public final class SimDisk implements Disk {
         }
     }
 
+    private final class DirectFile extends SimFile {
+        DirectFile(Inode inode) {
+            super(inode);
+        }
+
+        @Override
+        public void write(long position, ByteBuffer from) throws IOException {
+            int address = from.alignmentOffset(from.position(), DIRECT_BLOCK_BYTES);
+            if ((position | from.remaining() | address) % DIRECT_BLOCK_BYTES != 0 || position != size()) {
+                throw new AssertionError("not whole blocks at the end of the file: " + from + " at " + position);
+            } else if (directFailure != null) {
+                throw new IOException(directFailure);
+            }
+            directBytes += from.remaining();
+            super.write(position, from);
+        }
+    }
+
     private class SimFile implements DiskFile {
         private final Inode inode;
         private final int openedIn = era;
@@ -455,6 +486,11 @@ public final class SimDisk implements Disk {
 
         SimFile(Inode inode) {
             this.inode = inode;
+        }
+
+        @Override
+        public DiskFile tryOpenDirect() {
+            return supportsDirectIo ? new DirectFile(inode) : null;
         }
 
         @Override

@@ -97,7 +97,7 @@ public final class Keys {
             add("fsync.warningthresholdms", Scope.PREFIXED_OR_BARE, Form.LONG, "1000", false);
     /** Most transactions in one fsync. 0 means no limit. A batch also ends at 32 MiB, or at 1 MiB when fsync takes less than 1 ms. */
     public static final Key MAX_BATCH_SIZE = property(Form.INT, "maxBatchSize", "1000");
-    /** Accepted, but has no effect. The log always uses the page cache. */
+    /** Writes large batches of the log with direct I/O, on ext4 and XFS, unless the disk is slow. */
     public static final Key UNCACHED_LOG = add("paddock.uncachedLog", Scope.BARE, Form.FLAG, "true", true);
     /** Creates missing data directories. */
     public static final Key DATADIR_AUTOCREATE = property(Form.FLAG, "datadir.autocreate", "true");

@@ -37,6 +37,11 @@ final class StorageListener extends LogSpace {
     }
 
     @Override
+    public void wroteDirectly(int bytes) {
+        counters.add(Metric.LOG_DIRECT_IO_BYTES, bytes);
+    }
+
+    @Override
     public void forced(long records, long tookNanos) {
         counters.record(Metric.FSYNCTIME, TimeUnit.NANOSECONDS.toMillis(tookNanos));
         counters.record(Metric.SYNC_PROCESSOR_BATCH_SIZE, records);

@@ -37,7 +37,8 @@ public final class StorageSettings {
                 Math.max(0, storage.preallocateKb() * KB),
                 storage.forceSync(),
                 storage.fsyncWarnMs(),
-                storage.rollLogKb() * KB);
+                storage.rollLogKb() * KB,
+                storage.directIo());
     }
 
     public static SnapshotSchedule.Options schedule(ServerConfig config) {

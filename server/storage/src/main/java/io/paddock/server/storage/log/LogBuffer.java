@@ -1,12 +1,12 @@
 package io.paddock.server.storage.log;
 
 import io.paddock.server.storage.DiskFile;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
 /**
- * Holds framed records until they are written to a log file.
+ * Holds framed records until they are written to a log file. They are aligned in memory as they will be in the file, for the {@link
+ * DirectWriter}.
  *
  * <p>Owned by the log thread.
  */
@@ -14,13 +14,22 @@ final class LogBuffer {
     private static final int BYTES_MIN = 64 << 10;
 
     private final Adler32 adler = new Adler32();
-    private ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES_MIN);
+    private ByteBuffer bytes = allocate(BYTES_MIN);
 
-    int size() {
-        return bytes.position();
+    /** The index of the first record. */
+    private int start;
+
+    /** Empties the buffer for records that go to this position of a file. */
+    void startAt(long position) {
+        start = (int) (position % DiskFile.DIRECT_BLOCK_BYTES);
+        bytes.clear().position(start);
     }
 
-    /** Returns the size after one more record with a payload of this length. */
+    int size() {
+        return bytes.position() - start;
+    }
+
+    /** Returns the memory needed for one more record with a payload of this length. */
     long bytesWith(int length) {
         return (long) bytes.position() + LogFormat.FRAME_BYTES + length;
     }
@@ -29,7 +38,7 @@ final class LogBuffer {
         int wanted = Math.toIntExact(bytesWith(length));
         if (wanted > bytes.capacity()) {
             int capacity = Math.max(wanted, Math.min(2 * wanted, LogWriter.BUFFER_BYTES_MAX));
-            bytes = ByteBuffer.allocateDirect(capacity).put(bytes.flip());
+            bytes = allocate(capacity).put(bytes.flip());
         }
         int record = bytes.position();
         bytes.putLong(0).putInt(length).put(payload, 0, length).put(LogFormat.END_MARK);
@@ -39,11 +48,14 @@ final class LogBuffer {
         bytes.putLong(record, adler.getValue());
     }
 
-    /** Writes all records and empties the buffer. Returns the number of bytes written. */
-    int writeTo(DiskFile file, long position) throws IOException {
-        int count = size();
-        file.write(position, bytes.flip());
-        bytes.clear();
-        return count;
+    /** Returns the records. Call {@link #startAt} after writing them. */
+    ByteBuffer records() {
+        return bytes.flip().position(start);
+    }
+
+    private static ByteBuffer allocate(int capacity) {
+        int unit = DiskFile.DIRECT_BLOCK_BYTES;
+        int rounded = capacity + Math.floorMod(-capacity, unit);
+        return ByteBuffer.allocateDirect(rounded + unit - 1).alignedSlice(unit);
     }
 }

@@ -30,6 +30,7 @@ final class LogWriter {
     private final LongSupplier nanoClock;
     private final ByteBuffer zeros;
     private final LogBuffer buffer = new LogBuffer();
+    private final DirectWriter direct;
 
     private Path path;
     private DiskFile file;
@@ -39,11 +40,15 @@ final class LogWriter {
     /** A moving average, so that a single large batch changes nothing. */
     private long averageBatchBytes;
 
+    /** How long the direct writes of the current batch have waited for the disk. */
+    private long directNanos;
+
     LogWriter(Disk disk, TxnLogOptions options, TxnLogListener listener, LongSupplier nanoClock) {
         this.listener = listener;
         this.disk = disk;
         this.options = options;
         this.nanoClock = nanoClock;
+        this.direct = new DirectWriter(options.directIo() && options.forceSync(), listener);
         this.zeros = ByteBuffer.allocateDirect(
                 (int) Math.max(0, Math.min(PREALLOCATION_STEP_BYTES, options.preAllocBytes())));
     }
@@ -56,9 +61,12 @@ final class LogWriter {
         file.write(0, LogFormat.header());
         writtenBytes = LogFormat.HEADER_BYTES;
         fileBytes = writtenBytes;
-        preallocate();
+        buffer.startAt(writtenBytes);
+        if (averageBatchBytes < LARGE_BATCH_BYTES) {
+            preallocate();
+        }
         if (options.forceSync()) {
-            file.force();
+            sync();
         }
     }
 
@@ -86,19 +94,24 @@ final class LogWriter {
     /** Writes and fsyncs all appended records. Returns the nanoseconds spent waiting for the disk. */
     long force() throws IOException {
         writeBuffer();
-        if (!options.forceSync()) {
-            return 0;
-        }
+        long writeNanos = directNanos;
+        directNanos = 0;
+        return options.forceSync() ? writeNanos + sync() : 0;
+    }
+
+    private long sync() throws IOException {
         long startNanos = nanoClock.getAsLong();
         file.force();
-        return nanoClock.getAsLong() - startNanos;
+        long tookNanos = nanoClock.getAsLong() - startNanos;
+        direct.onForced(tookNanos);
+        return tookNanos;
     }
 
     void closeFile() throws IOException {
         DiskFile open = file;
         file = null;
-        if (open != null) {
-            open.close();
+        try (open) {
+            direct.close();
         }
     }
 
@@ -106,8 +119,16 @@ final class LogWriter {
         if (writtenBytes + buffer.size() > fileBytes) {
             listener.extending(writtenBytes + buffer.size() - fileBytes);
         }
-        int count = buffer.writeTo(file, writtenBytes);
+        int count = buffer.size();
+        ByteBuffer records = buffer.records();
+        long startNanos = nanoClock.getAsLong();
+        if (writtenBytes == fileBytes && direct.tryAppend(file, writtenBytes, records)) {
+            directNanos += nanoClock.getAsLong() - startNanos;
+        } else {
+            file.write(writtenBytes, records);
+        }
         writtenBytes += count;
+        buffer.startAt(writtenBytes);
         fileBytes = Math.max(fileBytes, writtenBytes);
         averageBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - averageBatchBytes) / 8;
         if (averageBatchBytes < LARGE_BATCH_BYTES && fileBytes - writtenBytes < zeros.capacity() / 4) {

@@ -19,6 +19,9 @@ public interface TxnLogListener {
     /** {@link TxnLog#endFile} has closed the current file. */
     default void ended() {}
 
+    /** These bytes have bypassed the page cache. */
+    default void wroteDirectly(int bytes) {}
+
     /** A batch is durable. */
     default void forced(long records, long tookNanos) {}
 

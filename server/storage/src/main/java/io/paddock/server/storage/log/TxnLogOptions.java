@@ -8,8 +8,14 @@ package io.paddock.server.storage.log;
  * @param slowForceMs a force that takes at least this long is reported ({@code fsync.warningthresholdms})
  * @param sizeLimitBytes a log that has grown beyond it is followed by a new one ({@code txnLogSizeLimitInKb}); 0 or
  *     less = no limit
+ * @param directIo large batches may bypass the page cache ({@code paddock.uncachedLog})
  */
-public record TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
+public record TxnLogOptions(
+        long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes, boolean directIo) {
 
     public static final TxnLogOptions DEFAULTS = new TxnLogOptions(64L << 20, true, 1000, -1);
+
+    public TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
+        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, true);
+    }
 }

@@ -146,7 +146,9 @@ class EnsembleWordsTest {
         for (String role : ROLES) {
             Map<String, String> our = forms(OURS.get(role));
             assertThat(our).as(role).containsAllEntriesOf(forms(APACHES.get(role)));
-            our.keySet().removeIf(key -> key.matches(".*_(group_commit_delay_us|disk_reclaim_delay_ms)"));
+            our.keySet()
+                    .removeIf(key -> key.matches(
+                            ".*_(group_commit_delay_us|disk_reclaim_delay_ms|inline_steps|log_direct_io_bytes)"));
             our.keySet().removeAll(forms(APACHES.get(role)).keySet());
             our.keySet()
                     .removeIf(
