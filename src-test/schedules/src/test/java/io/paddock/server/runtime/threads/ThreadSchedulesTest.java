@@ -62,6 +62,12 @@ class ThreadSchedulesTest {
                 SERVER_SCHEDULES, DeferredReadAgainstWrite::new, "written 1 0 written event | written");
     }
 
+    @Test
+    @Tag("extended")
+    void aWriteIsAppliedOnceWhicheverThreadRunsItsStep() throws Exception {
+        ScheduleExplorer.explore(SERVER_SCHEDULES, InlineApply::new, "written | 0 event", "written | 1");
+    }
+
     private static SetData set(Path path, int value) {
         return new SetData(path, RecordingClient.bytes(value), -1);
     }
@@ -144,6 +150,23 @@ class ThreadSchedulesTest {
             reader.client.request(new GetData(A, true));
             replicaCommits(1);
             thread(reader::burst);
+        }
+    }
+
+    /** The log thread reports a write while the replica thread wakes and a loop reads. */
+    private static final class InlineApply extends TwoLoops {
+        InlineApply() {
+            server.inline.lend();
+            writer.client.request(set(A, 1));
+            writer.burst();
+            reader.client.request(new GetData(A, true));
+            thread(server::reportOneAsDurable);
+            thread(reader::burst);
+            thread(() -> {
+                server.inline.reclaim();
+                server.step();
+                server.finishApply();
+            });
         }
     }
 
