@@ -262,6 +262,27 @@ class HeavyVoterScenarioTest {
         stage.leaderOf(1, 2);
     }
 
+    /** A snapshot of an epoch without transactions has that epoch's first zxid, although it holds nothing new. */
+    @Test
+    void aVoterWithoutWeightIsNotAheadByItsSnapshotsZxid() {
+        Stage stage = Stage.of(
+                Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, 5L, 2L, 0L))), 0, Variant.USUAL);
+        stage.boot(1, 2, 3);
+        stage.done(stage.session(stage.leaderOf(1, 2, 3)).create("/a"));
+        stage.pass(200);
+        stage.peer(2).wipe();
+        stage.peer(1).kill("test");
+        stage.peer(3).kill("test");
+        stage.boot(1, 3);
+        stage.leaderOf(1, 3);
+        stage.boot(2);
+        stage.leaderOf(1, 2, 3);
+        stage.peer(1).wipe();
+        stage.boot(1);
+        stage.pass(1_000);
+        requireDataEverywhere(stage);
+    }
+
     /** An operator starts a voter that is lost for good with an empty directory. */
     @ParameterizedTest
     @ValueSource(longs = {2, 10})

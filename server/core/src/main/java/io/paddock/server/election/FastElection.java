@@ -604,14 +604,17 @@ public final class FastElection {
         if (message == null) {
             return false;
         } else if (vote.leader() == sid) {
-            Vote theirs = message.vote();
-            boolean hasOurTransactions = message.state() == PeerState.LOOKING && theirs.zxid() == candidacy.zxid();
-            return !theirs.isAheadOf(candidacy.vote(sid))
-                    || (hasOurTransactions && current.isVoterWithoutWeight(theirs.leader()));
+            return hasNothingNewer(message, candidacy.vote(sid));
         }
         // A report has the zxid of its leader's election, and the voter may have logged more since.
         return message.vote().leader() == vote.leader()
-                || (peer(voter).report() == null && !message.vote().isAheadOf(vote));
+                || (peer(voter).report() == null && hasNothingNewer(message, vote));
+    }
+
+    private boolean hasNothingNewer(Heard message, Vote candidate) {
+        Vote theirs = message.vote();
+        boolean cannotLead = message.state() == PeerState.LOOKING && current.isVoterWithoutWeight(theirs.leader());
+        return !theirs.isAheadOf(candidate) || (cannotLead && candidate.hasTransactionsOf(theirs));
     }
 
     public boolean hasReportedNoData(long voter) {

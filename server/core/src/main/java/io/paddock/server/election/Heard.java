@@ -7,9 +7,9 @@ record Heard(PeerState state, Vote vote, long round, int version) {
         return new Heard(n.state(), n.vote(), n.round(), n.version());
     }
 
-    /** Whether the sender of this one looks, and votes so in that round. */
+    /** Whether the sender votes so in that round. It may have decided already; the others still need its vote for their quorum. */
     boolean isVote(Vote other, long otherRound) {
-        return state == PeerState.LOOKING && round == otherRound && vote.equals(other);
+        return round == otherRound && vote.equals(other);
     }
 
     /**

@@ -42,6 +42,11 @@ public record Vote(long leader, long zxid, long peerEpoch) {
         return peerEpoch != other.peerEpoch ? peerEpoch > other.peerEpoch : zxid > other.zxid;
     }
 
+    /** Whether the other candidate has exactly this one's transactions. A snapshot of an epoch without any carries the epoch's first zxid. */
+    boolean hasTransactionsOf(Vote other) {
+        return other.zxid == zxid || other.zxid == Math.max(zxid, Zxid.of(peerEpoch, 0));
+    }
+
     @Override
     public String toString() {
         return leader == Long.MIN_VALUE ? "nobody" : leader + " with epoch " + peerEpoch + " and " + Zxid.toHex(zxid);

@@ -257,7 +257,10 @@ public final class Establishing implements EnsembleRole {
 
     /** A voter without weight cannot lead. If it has exactly our transactions, its later epoch must not block every other leader. */
     private boolean isAhead(Learner learner, long currentEpoch, long zxid) {
-        if (zxid == history.end() && self.configuration().current().isVoterWithoutWeight(learner.sid())) {
+        // A snapshot of an epoch without transactions carries the epoch's first zxid.
+        boolean hasOurTransactions =
+                zxid == history.end() || zxid == Math.max(history.end(), Zxid.of(history.currentEpoch(), 0));
+        if (hasOurTransactions && self.configuration().current().isVoterWithoutWeight(learner.sid())) {
             return false;
         }
         return new HistoryEnd(currentEpoch, zxid).isAheadOf(new HistoryEnd(history.currentEpoch(), history.end()));

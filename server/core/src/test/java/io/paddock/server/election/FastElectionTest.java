@@ -71,6 +71,24 @@ class FastElectionTest {
         assertThat(elections.elected).containsOnlyKeys(1L, 2L).containsEntry(1L, 2L);
     }
 
+    /** Server 1 knows that the other two are down, so it does not wait for late votes (hazard H51). */
+    @Test
+    void aVoterThatDecidesFirstStillCountsForTheOthers() {
+        Elections elections = Elections.of(5, 0);
+        elections.peers.get(3L).onNotFollowed();
+        elections.start(1, 0x100000007L, 1);
+        elections.unreachable(1, 4);
+        elections.unreachable(1, 5);
+        elections.start(2, 0x100000007L, 1);
+        elections.start(3, 0x100000007L, 1);
+        elections.deliver();
+        FastElection first = elections.peers.get(1L);
+        elections.send(1, 2, Notification.of(first.state(), first.vote(), first.round(), null));
+        elections.pass(1_000);
+
+        assertThat(elections.elected).isEqualTo(leaders(3, 3, 3));
+    }
+
     /** Server 1 pauses after each failed attempt. Its vote must not end the old round in which it then follows (hazard H51). */
     @Test
     void aRoundGoesOnWhenAQuorumComesBack() {
