@@ -262,7 +262,7 @@ public enum Metric {
 
     // ### Storage metrics
 
-    /** Duration of an fsync of the transaction log in ms. */
+    /** Duration of an fsync of the transaction log in ms, including the direct I/O of its batch. */
     FSYNCTIME(Kind.SUMMARY),
     /** Duration of a snapshot in ms. */
     SNAPSHOTTIME(Kind.SUMMARY),
