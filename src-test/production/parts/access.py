@@ -23,7 +23,7 @@ GUAVA = Path.home() / ".m2/repository/com/google/guava"
 COMMANDS = {
     "curator": "java -Xmx128m -XX:+UseSerialGC $CLIENT_JVMFLAGS -cp '/tmp/jars/*' ~/CuratorApp.java $SERVERS",
     "kazoo": "/usr/bin/python3 -u ~/kazoo_app.py $SERVERS",
-    "clickhouse": f"env NODE_PATH={CHDB}/node_modules node ~/clickhouse.js $SERVERS",
+    "clickhouse": f"env NODE_PATH='{CHDB}/node_modules' node ~/clickhouse.js $SERVERS",
 }
 SUBTREES = {"curator": "/apps/curator", "kazoo": "/apps/kazoo", "clickhouse": "/clickhouse"}
 # These znodes have the open ACL, so only the policy protects them.
