@@ -109,6 +109,12 @@ final class ConfigurationCheck {
         return theirs != null && theirs.voters().containsAll(ours.voters());
     }
 
+    /** Whether our voter is no voter in its own configuration. It then repeats the votes of others, but would join a leader as an observer. */
+    boolean isObserverByItsOwnList(long voter) {
+        Ensemble theirs = lists.get(voter);
+        return theirs != null && ours.isVoter(voter) && theirs.peer(voter) != null && !theirs.isVoter(voter);
+    }
+
     private boolean isRival(long voter, LongPredicate supports) {
         Ensemble theirs = lists.get(voter);
         return apart.getOrDefault(voter, false) && (theirs == null || theirs.isQuorum(supports.negate()));

@@ -368,6 +368,10 @@ public final class FastElection {
         if (!theyLook && n.round() != round) {
             peer.inRound = null; // It has gone on: what it said in this round holds no longer.
         }
+        if (theyLook && configurations.isObserverByItsOwnList(from)) {
+            peer.inRound = null;
+            return;
+        }
         if (!deciders.isVoter(n.vote().leader()) || hopesInVain(n)) {
             return;
         }

@@ -89,6 +89,25 @@ class FastElectionTest {
         assertThat(elections.elected).isEqualTo(leaders(3, 3, 3));
     }
 
+    /** During a rollout, server 4 is still an observer in its own file. It repeats the votes that it receives (hazard H51). */
+    @Test
+    void anObserverByItsOwnListDoesNotCompleteAQuorum() {
+        Elections elections = Elections.of(4, 0);
+        elections.start(2, 0x100000007L, 1);
+        elections.start(3, 0x100000007L, 1);
+        elections.deliver();
+        FastElection best = elections.peers.get(3L);
+        String oldList = EnsembleText.write(Elections.ensembleOf(3, 1));
+        elections.send(4, 3, Notification.of(PeerState.LOOKING, best.vote(), best.round(), oldList));
+        elections.send(2, 3, Notification.of(PeerState.FOLLOWING, best.vote(), best.round(), null));
+        elections.pass(1_000);
+        assertThat(elections.elected).isEmpty();
+
+        elections.start(4, 0x100000006L, 1);
+        elections.pass(1_000);
+        assertThat(elections.elected).containsEntry(3L, 3L);
+    }
+
     /** Server 1 pauses after each failed attempt. Its vote must not end the old round in which it then follows (hazard H51). */
     @Test
     void aRoundGoesOnWhenAQuorumComesBack() {
