@@ -8,6 +8,7 @@ import io.paddock.client.NewNode;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,10 +104,10 @@ class LongAbsenceTest {
     void itIsSentTheTreeIfTheLogIsGone() throws Exception {
         try (TestEnsemble ensemble = ensemble(Installation.paddock())) {
             leaveTheFirstBehind(ensemble);
-            try (Stream<Path> files = Files.walk(ensemble.directoryOf(3))) {
-                for (Path log : files.filter(
-                                file -> file.getFileName().toString().startsWith("log."))
-                        .toList()) {
+            // Files.walk would fail if a snapshot in progress were renamed.
+            try (DirectoryStream<Path> logs =
+                    Files.newDirectoryStream(ensemble.directoryOf(3).resolve("data/version-2"), "log.*")) {
+                for (Path log : logs) {
                     Files.delete(log);
                 }
             }

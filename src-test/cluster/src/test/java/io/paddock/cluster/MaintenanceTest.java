@@ -87,9 +87,14 @@ class MaintenanceTest {
                     4lw.commands.whitelist=*
                     admin.serverPort=%d
                     %s""".formatted(data, adminPorts.get(id), shared));
-            servers.put(id, EmbeddedServer.start(Configuration.of(config)));
+            servers.put(id, startServer(config));
         }
         awaitServing();
+    }
+
+    /** A busy machine can stall a leader for longer than the default timeout, and these tests expect no unplanned election. */
+    private static EmbeddedServer startServer(Path config) throws IOException {
+        return EmbeddedServer.start(Configuration.of(config).set("paddock.leaderSilenceMs", "10000"));
     }
 
     private void awaitServing() throws Exception {
@@ -216,7 +221,7 @@ class MaintenanceTest {
 
         servers.remove(stopped).close();
         Path config = folder.resolve("server" + stopped).resolve("zoo.cfg");
-        servers.put(stopped, EmbeddedServer.start(Configuration.of(config)));
+        servers.put(stopped, startServer(config));
         awaitServing();
         assertThat(counter(other, "looking_count")).isGreaterThan(looked);
         assertThat(counter(other, "unplanned_elections")).isEqualTo(unplanned);

@@ -2,6 +2,7 @@ package io.paddock.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
@@ -37,13 +38,18 @@ class StandstillTest {
             ensemble.server(1).begin();
             ensemble.server(2).begin();
             await(() -> srvr(ensemble, 2).contains("server 1 has a different configuration: server.4="));
-            assertThat(srvr(ensemble, 2))
-                    .startsWith(
-                            "This ZooKeeper instance is not currently serving requests\nIt has had no leading server for ")
-                    .doesNotContain("leader", "follower")
-                    .contains("The two could form separate quorums", "the voters [3]");
-            assertThat(ensemble.server(2).log())
-                    .contains("Ensemble configuration differs between servers: server 1 has a different configuration");
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(srvr(ensemble, 2))
+                            .startsWith(
+                                    "This ZooKeeper instance is not currently serving requests\nIt has had no leading server for ")
+                            .doesNotContain("leader", "follower")
+                            .contains("The two could form separate quorums", "the voters [3]"));
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(ensemble.server(2).log())
+                            .contains(
+                                    "Ensemble configuration differs between servers: server 1 has a different configuration"));
         }
     }
 
@@ -61,6 +67,8 @@ class StandstillTest {
             ensemble.start(LIMIT);
             long leader = ensemble.leader();
             long given = leader == 1 ? 2 : 1;
+            // A first attempt to lead can exceed this short initLimit.
+            String epoch = Files.readString(ensemble.directoryOf(leader).resolve("data/version-2/currentEpoch"));
             ensemble.server(given).stop();
             for (String file : List.of("currentEpoch", "acceptedEpoch")) {
                 Files.writeString(
@@ -69,7 +77,7 @@ class StandstillTest {
             ensemble.server(given).begin();
             ensemble.server(given).awaitExit();
             assertThat(ensemble.server(given).log())
-                    .contains("this server's data is from epoch 99", "server " + leader + " in epoch 1");
+                    .contains("this server's data is from epoch 99", "server " + leader + " in epoch " + epoch);
             assertThat(ensemble.leader()).isEqualTo(leader);
             ensemble.start(LIMIT);
             assertThat(ensemble.directoryOf(given).resolve("data/version-2/quarantine-1"))

@@ -172,9 +172,12 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Returns when every server that runs serves. */
     public void awaitServing(Duration limit) throws IOException {
-        for (Map.Entry<Long, ServerProcess> server : servers.entrySet()) {
-            if (server.getValue().isAlive()) {
-                awaitServing(server.getKey(), limit);
+        // In the first pass, a server may still report its role under a leader that has just been killed.
+        for (int pass = 0; pass < 2; pass++) {
+            for (Map.Entry<Long, ServerProcess> server : servers.entrySet()) {
+                if (server.getValue().isAlive()) {
+                    awaitServing(server.getKey(), limit);
+                }
             }
         }
     }

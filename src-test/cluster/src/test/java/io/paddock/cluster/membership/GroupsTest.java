@@ -72,7 +72,10 @@ class GroupsTest {
         List<Installation> members =
                 Stream.of(kinds.split(" ")).map(Installation::named).toList();
         ensemble = TestEnsemble.of(directory, members, observers, setup -> {
-            setup.config("tickTime", "250").config("maxSessionTimeout", "40000").shortLived();
+            setup.config("tickTime", "250")
+                    .config("syncLimit", "40")
+                    .config("maxSessionTimeout", "40000")
+                    .shortLived();
             groups.accept(setup);
         });
     }

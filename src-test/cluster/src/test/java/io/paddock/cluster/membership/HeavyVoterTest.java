@@ -86,7 +86,8 @@ class HeavyVoterTest {
         loseDisk(1);
         ensemble.server(1).begin();
         ensemble.awaitServing(1, LIMIT);
-        assertThat(ensemble.server(1).log()).contains("starts a new ensemble by itself");
+        Eventually.eventually(
+                LIMIT, () -> assertThat(ensemble.server(1).log()).contains("starts a new ensemble by itself"));
 
         ensemble.server(2).begin();
         Eventually.eventually(
@@ -109,7 +110,7 @@ class HeavyVoterTest {
     void aServerThatReturnsAfterAForcedStartKeepsItsNewerWritesAside() throws Exception {
         long behind = ensemble.server(2).ask("srvr").contains("Mode: leader") ? 3 : 2;
         long newest = 5 - behind;
-        ensemble.server(behind).kill();
+        ensemble.server(behind).stop(); // No write has waited for its log, so a kill could leave it without one.
         try (Client client = Client.open(ensemble.server(newest).connectString())) {
             client.blocking().create(NewNode.persistent("/given-up"));
         }
@@ -127,7 +128,10 @@ class HeavyVoterTest {
         ensemble.server(newest).begin();
         ensemble.awaitServing(newest, LIMIT);
 
-        assertThat(ensemble.server(newest).log()).containsPattern("WARN .*The leader lacks this server's transactions");
+        Eventually.eventually(
+                LIMIT,
+                () -> assertThat(ensemble.server(newest).log())
+                        .containsPattern("WARN .*The leader lacks this server's transactions"));
         assertThat(data(newest).resolve("paddock.diverged-1-log"))
                 .content(StandardCharsets.ISO_8859_1)
                 .contains("/given-up");

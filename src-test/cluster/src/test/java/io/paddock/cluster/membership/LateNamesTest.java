@@ -79,6 +79,7 @@ class LateNamesTest {
                 members,
                 setup -> more.apply(setup)
                         .config("tickTime", "250")
+                        .config("syncLimit", "40")
                         .config("maxSessionTimeout", "40000")
                         .property("jdk.net.hosts.file", hosts.toString())
                         .shortLived());

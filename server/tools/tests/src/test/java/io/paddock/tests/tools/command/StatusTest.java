@@ -64,13 +64,18 @@ class StatusTest {
             long zxid =
                     client.blocking().create(NewNode.persistent("/a")).stat().czxid();
             expect(observer, 0, "3 of 3 voters are in sync. 1 more voter may fail.");
-            JsonNode servers = run("status", "--json", "-s", observer).json().get("servers");
-            assertThat(servers.findValuesAsText("zxid")).hasSize(4).containsOnly(Zxid.toHex(zxid));
-            assertThat(servers.findValuesAsText("product")).containsOnly("Paddock");
-            assertThat(servers.findValuesAsText("voter")).containsExactly("true", "true", "true", "false");
-            assertThat(servers.get((int) leader - 1).get("role").asText()).isEqualTo("leader");
-            assertThat(servers.get((int) first - 1).get("connections").asInt()).isEqualTo(1);
-            assertThat(servers.findValues("disk_percent")).allMatch(JsonNode::isInt);
+            // A server is in sync before it has applied the newest write.
+            eventually(LIMIT, () -> {
+                JsonNode servers =
+                        run("status", "--json", "-s", observer).json().get("servers");
+                assertThat(servers.findValuesAsText("zxid")).hasSize(4).containsOnly(Zxid.toHex(zxid));
+                assertThat(servers.findValuesAsText("product")).containsOnly("Paddock");
+                assertThat(servers.findValuesAsText("voter")).containsExactly("true", "true", "true", "false");
+                assertThat(servers.get((int) leader - 1).get("role").asText()).isEqualTo("leader");
+                assertThat(servers.get((int) first - 1).get("connections").asInt())
+                        .isEqualTo(1);
+                assertThat(servers.findValues("disk_percent")).allMatch(JsonNode::isInt);
+            });
         }
         int adminPort =
                 PeerFacts.parse(ensemble.server(first).ask("peer")).admin().port();
