@@ -64,12 +64,14 @@ class LongAbsenceTest {
     }
 
     @Test
+    @Tag("extended")
     void itIsSentALogThatIsLargerThanBothHeapsWhileClientsWrite() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory,
                 Collections.nCopies(3, Installation.paddock()),
                 0,
                 setup -> setup.jvm("-Xmx96m", "-XX:TieredStopAtLevel=1")
+                        .beginsWithAQuorum()
                         .property("zookeeper.txnLogSizeLimitInKb", "16384")
                         .property("zookeeper.snapshotSizeFactor", "0"))) {
             ensemble.startLedByTheThird(LIMIT);
@@ -135,6 +137,7 @@ class LongAbsenceTest {
                 members,
                 0,
                 setup -> setup.shortLived()
+                        .beginsWithAQuorum()
                         .config("snapCount", "400")
                         .property("zookeeper.commitLogCount", String.valueOf(KEPT)));
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +33,7 @@ class LongLinesTest {
     Path directory;
 
     @ParameterizedTest(name = "one of them is Apache's: {0}")
-    @ValueSource(booleans = {false, true})
+    @ValueSource(booleans = false)
     void leadersAreLostAndNothingElse(boolean mixed) throws Exception {
         long seed = Seeds.fresh();
         System.out.println("long lines: -Dseed=" + seed);
@@ -69,6 +70,12 @@ class LongLinesTest {
                 witnesses.expectOneCopy();
             }
         }
+    }
+
+    @Test
+    @Tag("extended")
+    void aMixedEnsembleLosesNothingWithItsLeader() throws Exception {
+        leadersAreLostAndNothingElse(/* mixed= */ true);
     }
 
     /** It has logged a write that nobody else gets. That is gone when it is back, and behind a restart. */

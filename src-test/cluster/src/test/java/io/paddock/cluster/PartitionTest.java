@@ -28,7 +28,7 @@ class PartitionTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void partitionsOfNetworkNamespacesLoseNothingAndShowNothingStale() throws Exception {
         Namespaces namespaces = Namespaces.tried();
         assumeTrue(namespaces.areAllowed(), namespaces.obstacle());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -80,10 +81,12 @@ class RestoredEnsembleTest {
     private void backup(TestEnsemble ensemble, long sid, Object... words) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 Installation.paddock().classPathArgument(),
                 "io.paddock.server.command.PaddockMain",
                 "backup"));
+        command.addAll(1, ClassArchives.ofServer(Installation.paddock()));
         Stream.of(words).map(Object::toString).forEach(command::add);
         Path output = Files.createTempFile(directory, "backup", ".out");
         ProcessBuilder builder = new ProcessBuilder(command);

@@ -38,11 +38,8 @@ class DataDirectoryTest {
 
     @ParameterizedTest(name = "{0} first, snapshot every {1} transactions, killed: {2}")
     @CsvSource(textBlock = """
-                    ours,   100000, false
                     theirs, 100000, false
                     ours,   100000, true
-                    theirs, 100000, true
-                    ours,   40,     true
                     theirs, 40,     true
                     """)
     void aDirectoryGoesBackAndForthWithoutLosingAnything(String first, int snapCount, boolean killed)
@@ -69,6 +66,13 @@ class DataDirectoryTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest(name = "{0} first, snapshot every {1} transactions, killed: {2}")
+    @CsvSource({"ours, 100000, false", "theirs, 100000, true", "ours, 40, true"})
+    @Tag("extended")
+    void nothingIsLostIfTheOtherProductBegins(String first, int snapCount, boolean killed) throws IOException {
+        aDirectoryGoesBackAndForthWithoutLosingAnything(first, snapCount, killed);
     }
 
     @ParameterizedTest

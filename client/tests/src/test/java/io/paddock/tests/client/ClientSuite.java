@@ -23,11 +23,11 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the tests against both servers share: a server of the kind in turn, and clients that are closed at the end. */
 @ParameterizedClass(name = "{0}")
-@EnumSource(ServerKind.class)
+@MethodSource("kinds()")
 @Timeout(120)
 public abstract class ClientSuite {
 
@@ -42,6 +42,11 @@ public abstract class ClientSuite {
     public ServerKind kind;
 
     private final List<Client> clients = new ArrayList<>();
+
+    /** A slow suite hides this method, and leaves ZooKeeper to a subclass in the extended tier. */
+    public static List<ServerKind> kinds() {
+        return List.of(ServerKind.values());
+    }
 
     @BeforeParameterizedClassInvocation
     static void startServer(ServerKind kind) throws IOException {

@@ -107,7 +107,7 @@ class LateNamesTest {
 
     /** The others are not restarted. */
     @ParameterizedTest(name = "server {0} of {1}")
-    @CsvSource({"1, paddock paddock paddock", "3, apache paddock paddock"})
+    @CsvSource("1, paddock paddock paddock")
     void aMemberIsFoundWhenItsNameAppearsAndWhenItsNameComesToMeanAnotherAddress(long late, String kinds)
             throws Exception {
         Machine.assumeAddress(ELSEWHERE);
@@ -143,6 +143,12 @@ class LateNamesTest {
             Contents.expectEqual(ensemble, scribe.finish());
         }
         Quiet.expectQuietLogs(ensemble);
+    }
+
+    @Test
+    @Tag("extended")
+    void aLateNameIsFoundInAMixedEnsemble() throws Exception {
+        aMemberIsFoundWhenItsNameAppearsAndWhenItsNameComesToMeanAnotherAddress(3, "apache paddock paddock");
     }
 
     @Test

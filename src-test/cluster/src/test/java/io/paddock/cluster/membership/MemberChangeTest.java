@@ -37,7 +37,6 @@ class MemberChangeTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "paddock paddock paddock paddock",
-        "paddock apache paddock apache",
         "apache paddock apache paddock",
     })
     void aServerTakesThePlaceOfTheLeader(String kinds) throws Exception {
@@ -81,6 +80,12 @@ class MemberChangeTest {
                 scribe.finish();
             }
         }
+    }
+
+    @Test
+    @Tag("extended")
+    void aZooKeeperServerTakesThePlaceOfTheLeader() throws Exception {
+        aServerTakesThePlaceOfTheLeader("paddock apache paddock apache");
     }
 
     /** Whoever asks is at the leader that leaves, at its successor or at a third one. */

@@ -50,7 +50,7 @@ class ObserversTest {
 
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
     @ParameterizedTest(name = "{0} leads")
-    @CsvSource({"paddock", "apache"})
+    @CsvSource("paddock")
     void observersServeThroughAFollowerAndMoveToAnotherWhenItDies(String leader) throws Exception {
         List<Installation> servers =
                 List.of(PADDOCK, APACHE, leader.equals("apache") ? APACHE : PADDOCK, PADDOCK, APACHE);
@@ -86,6 +86,13 @@ class ObserversTest {
                 assertHas(ensemble, 5, written);
             }
         }
+    }
+
+    @Test
+    @Tag("extended")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
+    void observersMoveUnderAZooKeeperLeader() throws Exception {
+        observersServeThroughAFollowerAndMoveToAnotherWhenItDies("apache");
     }
 
     private static void assertHas(TestEnsemble ensemble, long sid, List<String> paths) throws InterruptedException {

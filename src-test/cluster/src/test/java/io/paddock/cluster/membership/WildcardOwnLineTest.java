@@ -46,6 +46,7 @@ class WildcardOwnLineTest {
                 directory,
                 members,
                 setup -> setup.shortLived()
+                        .beginsWithAQuorum()
                         .config("tickTime", "500")
                         .config("reconfigEnabled", "true")
                         .config("sslQuorum", "true")
@@ -66,6 +67,7 @@ class WildcardOwnLineTest {
     }
 
     @Test
+    @Tag("extended")
     void followersKeepTheHostThatTheyKnewIfZooKeeperSpreadsItsWildcard() throws Exception {
         try (TestEnsemble ensemble = ensemble(Installation.apache())) {
             ensemble.startLedByTheThird(LIMIT);

@@ -35,8 +35,9 @@ class GreedyClientsTest {
     void serversWithASmallHeapAndAFullTreeAnswerAFloodOfLargeRequestsAndResponses(@TempDir Path directory)
             throws Exception {
         // On a busy machine, one multi of 20,000 operations takes longer than the default leader timeout.
-        Consumer<ServerSetup> smallHeap = setup ->
-                setup.jvm("-Xmx64m", "-XX:ActiveProcessorCount=8").property("paddock.leaderSilenceMs", "10000");
+        Consumer<ServerSetup> smallHeap = setup -> setup.jvm("-Xmx64m", "-XX:ActiveProcessorCount=8")
+                .beginsWithAQuorum()
+                .property("paddock.leaderSilenceMs", "10000");
         try (TestEnsemble ensemble =
                 TestEnsemble.of(directory, Collections.nCopies(3, Installation.paddock()), 0, smallHeap)) {
             ensemble.startLedByTheThird(Duration.ofSeconds(60));

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ class LeakTest {
     private TestEnsemble ensemble;
 
     static Stream<Arguments> cases() {
-        String named = System.getProperty("leaks", "LARGE_VALUES,EPHEMERALS");
+        String named = System.getProperty("leaks", "LARGE_VALUES");
         List<Leak> leaks = named.equals("all")
                 ? List.of(Leak.values())
                 : Stream.of(named.split(",")).map(Leak::valueOf).toList();
@@ -91,6 +92,13 @@ class LeakTest {
                         LIMIT, () -> assertThat(metric(sid, "tree_bytes")).isLessThan(2 * MIB));
             }
         }
+    }
+
+    @Test
+    @Tag("extended")
+    @Timeout(900)
+    void theEnsembleSurvivesALeakOfEphemerals() throws Exception {
+        theEnsembleSurvivesALeakAndRecoversByDeleting(64, Leak.EPHEMERALS);
     }
 
     private void start(int heapMb) throws IOException {

@@ -56,6 +56,7 @@ class KeeperEnsembleTest {
                 Collections.nCopies(3, Installation.paddock()),
                 0,
                 setup -> setup.config("keeperExtensions", "true")
+                        .beginsWithAQuorum()
                         .config("audit.enable", "true")
                         .config("keeperMultiReadMaxBytes", "2000000"))) {
             ensemble.startLedByTheThird(LIMIT);

@@ -25,17 +25,10 @@ class MixedEnsembleTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({"paddock apache apache", "paddock apache paddock", "apache paddock apache"})
-    @Tag("extended")
-    void allServersAgreeInTheOtherCombinations(String kinds) throws Exception {
-        everybodyShowsTheSame(kinds);
-    }
-
     /** The last one of each list begins with the first and leads; the others join. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource("apache paddock paddock")
-    @Tag("long")
+    @CsvSource({"apache paddock paddock", "paddock apache apache", "paddock apache paddock", "apache paddock apache"})
+    @Tag("extended")
     void everybodyShowsTheSame(String kinds) throws Exception {
         Installation[] members =
                 List.of(kinds.split(" ")).stream().map(Installation::named).toArray(Installation[]::new);

@@ -36,7 +36,8 @@ class MixedTransferTest {
                 0,
                 setup -> setup.config("admin.enableServer", "true")
                         .config("admin.serverAddress", "127.0.0.1")
-                        .config("admin.serverPort", "0"))) {
+                        .config("admin.serverPort", "0")
+                        .beginsWithAQuorum())) {
             ensemble.startLedByTheThird(LIMIT);
 
             assertThat(transfer(ensemble, 3, "?server_id=1")).contains("server 1 runs ZooKeeper or an older Paddock");

@@ -61,6 +61,7 @@ class VersionMatrixTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource(Versions.UNDER_TEST)
+    @Tag("extended")
     void anEnsembleMovesToPaddockAndBackUnderWrites(Installation zooKeeper) throws Exception {
         try (TestEnsemble servers = TestEnsemble.of(
                 directory, List.of(zooKeeper, zooKeeper, zooKeeper), 0, VersionMatrixTest::reconfigurable)) {

@@ -51,6 +51,7 @@ class KeptHistoryTest {
     }
 
     @Test
+    @Tag("extended")
     void autopurgeIsOnUntilApachesServerHasBeenThere() throws IOException {
         assertThat(run(Installation.paddock(), 6)).contains(GOES).doesNotContain(STAYS);
         assertThat(files()).as("the history of the last day").contains("snapshot.0", "log.1");

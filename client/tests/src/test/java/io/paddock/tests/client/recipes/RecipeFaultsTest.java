@@ -32,6 +32,7 @@ import io.paddock.client.recipes.TreeCache;
 import io.paddock.tests.client.ClientSuite;
 import io.paddock.tests.client.Events;
 import io.paddock.tests.client.FaultyProxy;
+import io.paddock.tests.client.ServerKind;
 import io.paddock.testsupport.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -626,5 +627,10 @@ class RecipeFaultsTest extends ClientSuite {
         };
         cutAtEveryStep(scenario);
         killAtEveryStep(true, scenario);
+    }
+
+    /** {@link RecipeFaultsOnZooKeeperTest} has the other server. */
+    public static List<ServerKind> kinds() {
+        return List.of(ServerKind.PADDOCK);
     }
 }

@@ -31,6 +31,7 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.tests.client.ClientSuite;
 import io.paddock.tests.client.FaultyProxy;
+import io.paddock.tests.client.ServerKind;
 import io.paddock.testsupport.Eventually;
 import java.io.IOException;
 import java.time.Duration;
@@ -590,5 +591,10 @@ class RecipePromisesTest extends ClientSuite {
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
         return future.get(SOON.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** {@link RecipePromisesOnZooKeeperTest} has the other server. */
+    public static List<ServerKind> kinds() {
+        return List.of(ServerKind.PADDOCK);
     }
 }

@@ -113,6 +113,7 @@ class BytesInFlightTest {
     }
 
     @Test
+    @Tag("extended")
     void theShellCopiesLargeZnodesAFewAtATime() throws Exception {
         createLargeZnodes();
         Path file = directory.resolve("large.jsonl");

@@ -282,6 +282,7 @@ class ShellComparisonTest {
     }
 
     @Test
+    @Tag("extended")
     void commandsOfACommandLineGiveTheSame() throws IOException {
         String[] commands = {
             "create /one first",

@@ -58,6 +58,7 @@ enum ShellKind {
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                ClassArchives.COMPILE_LESS,
                 "-Duser.timezone=UTC"));
         command.addAll(NativeAccess.optionsFor(whose));
         command.addAll(archive);

@@ -2,12 +2,14 @@ package io.paddock.tests.client.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.AccessList;
+import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.Transaction;
-import io.paddock.testsupport.Installation;
-import io.paddock.testsupport.ServerProcess;
-import io.paddock.testsupport.ServerSetup;
+import io.paddock.common.Acl;
+import io.paddock.testing.TestServer;
+import io.paddock.testing.TestSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,24 +27,30 @@ class SubtreeCommandsTest {
     @TempDir
     private Path folder;
 
-    private ServerProcess server;
+    private TestServer server;
 
     @BeforeEach
-    void startServer() throws IOException {
-        server =
-                ServerSetup.of(Installation.paddock(), folder.resolve("server")).start();
-        run(
-                "create /app root",
-                "create /app/a hello",
-                "create /app/a/deep x",
-                "create /app/b",
-                "set -b /app/b AP8=",
-                "create /app/null",
-                "create /app/acl v world:anyone:cdrwa,ip:10.0.0.1:r");
+    void startServer() throws InterruptedException {
+        server = TestServer.start(new TestSetup().realTime());
+        try (Client client = Client.open(server.connectString())) {
+            BlockingClient zk = client.blocking();
+            zk.create(NewNode.persistent("/app").data("root"));
+            zk.create(NewNode.persistent("/app/a").data("hello"));
+            zk.create(NewNode.persistent("/app/a/deep").data("x"));
+            zk.create(NewNode.persistent("/app/b"));
+            zk.setData("/app/b", new byte[] {0, -1}, 0);
+            zk.create(NewNode.persistent("/app/null").data((byte[]) null));
+            zk.create(NewNode.persistent("/app/acl")
+                    .data("v")
+                    .acl(AccessList.empty()
+                            .anyone(Acl.ALL)
+                            .ip("10.0.0.1", Acl.READ)
+                            .toList()));
+        }
     }
 
     @AfterEach
-    void endServer() throws IOException {
+    void endServer() {
         server.close();
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual procedures of 1.0.0 for a lost quorum keep working. The survivor has a snapshot and no log. */
-@Tag("long")
+@Tag("extended")
 class NoQuorumRunbookTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -104,7 +104,6 @@ class NoQuorumRunbookTest {
     }
 
     @Test
-    @Tag("extended")
     void aNewEnsembleGrowsFromTheSurvivor() throws Exception {
         Path config = server(1).file();
         Files.writeString(config, Files.readString(config).replaceAll("(?m)^server\\..*\n", ""));

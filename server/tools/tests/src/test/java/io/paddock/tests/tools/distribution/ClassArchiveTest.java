@@ -80,6 +80,7 @@ class ClassArchiveTest {
     }
 
     @Test
+    @Tag("extended")
     void oneThatWasMovedOrCopiedWithItsJarsIsMadeAnew() throws IOException {
         start("");
         Path first = madeIn(lib);
@@ -110,6 +111,7 @@ class ClassArchiveTest {
     }
 
     @Test
+    @Tag("extended")
     void anArchiveThatIsNoneIsIgnoredWithoutAWord() throws IOException {
         start("");
         Path archive = madeIn(lib);
@@ -123,6 +125,7 @@ class ClassArchiveTest {
     }
 
     @Test
+    @Tag("extended")
     void aStartInTheForegroundMakesItToo() throws IOException {
         assumeNoLimitOfMemory();
         Process process = paddock.process(
@@ -143,6 +146,7 @@ class ClassArchiveTest {
     }
 
     @Test
+    @Tag("extended")
     void itCanBeTurnedOff() throws IOException {
         start("off");
         assertThat(printCommand("off")).doesNotContain(FLAG);

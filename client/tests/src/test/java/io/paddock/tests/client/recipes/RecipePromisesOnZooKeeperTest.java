@@ -1,0 +1,13 @@
+package io.paddock.tests.client.recipes;
+
+import io.paddock.tests.client.ServerKind;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+@Tag("extended")
+class RecipePromisesOnZooKeeperTest extends RecipePromisesTest {
+
+    public static List<ServerKind> kinds() {
+        return List.of(ServerKind.APACHE);
+    }
+}
