@@ -75,7 +75,8 @@ class DiskReserveTest {
 
     @Test
     void anotherProgramFillsTheDiskAndTheServerRestartsOnIt() throws IOException {
-        EmbeddedServer first = start(configuration("data"), disk);
+        // Without snapCount the log rolls at random sizes, and a purge may then free more than the deletes need.
+        EmbeddedServer first = start(configuration("data").set("snapCount", "100000"), disk);
         try (DiskLeak leak = new DiskLeak(port(first), 1_000)) {
             leak.grow(MB);
             disk.fillUpTo(0);

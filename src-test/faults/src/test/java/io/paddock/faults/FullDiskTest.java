@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.paddock.faults.workload.Workload;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.log.LogFile;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +45,7 @@ class FullDiskTest {
         ServerSetup setup = Servers.quick(directory).wrappedIn(SMALL_FILES);
         try (ServerProcess server = setup.start()) {
             Workload workload = fillUnderLoad(server);
-            assertSaidAndEnded(server, "File too large");
+            assertSaidAndEnded(server, setup.dataDir(), "File too large");
             workload.join();
             setup.wrappedIn();
             server.start();
@@ -59,7 +62,7 @@ class FullDiskTest {
                         .start()) {
             disk.fillUpTo(3 << 20);
             Workload workload = fillUnderLoad(server);
-            assertSaidAndEnded(server, "No space left on device");
+            assertSaidAndEnded(server, disk.directory().resolve("data"), "No space left on device");
             workload.join();
             disk.clear();
             server.start();
@@ -126,8 +129,9 @@ class FullDiskTest {
                             .filteredOn(name -> !name.startsWith("unfinished-"))
                             .containsExactlyInAnyOrder("snapshot.0", "paddock.lock");
                 }
-                disk.clear();
+                // Count first: three snapshots fill the disk again, and autopurge keeps all three.
                 int taken = server.log().split("Snapshot taken").length;
+                disk.clear();
                 eventually(
                         SOON,
                         () -> assertThat(server.log().split("Snapshot taken")).hasSizeGreaterThan(taken));
@@ -165,14 +169,17 @@ class FullDiskTest {
         return workload;
     }
 
-    private static void assertSaidAndEnded(ServerProcess server, String reason) throws IOException {
+    private static void assertSaidAndEnded(ServerProcess server, Path dataDir, String reason) throws IOException {
         assertThat(server.awaitExit()).isEqualTo(UNEXPECTED_ERROR);
+        // The log rolls by size, and a small volume has short files.
+        List<LogFile> logs = LogFile.list(new FileDisk(), dataDir.resolve("version-2"));
+        Path newest = logs.get(logs.size() - 1).path();
         Printed printed = Printed.by(server);
         printed.hasNoStackTrace();
         assertThat(printed.errors()).as(printed.text()).hasSize(2);
         assertThat(printed.errors().get(0))
                 .contains("Severe unrecoverable error, from thread : paddock-log: The transaction log ")
-                .contains("log.1", reason, "are on disk", "disk is full", "restart the server");
+                .contains(newest + " cannot be used", reason, "are on disk", "disk is full", "restart the server");
         assertThat(printed.errors().get(1)).contains("Exiting JVM with code 1");
     }
 

@@ -38,6 +38,10 @@ class MalformedFramesTest {
 
     private static final int FRAME_BYTES_MAX = 1_048_575;
     private static final int SESSION_MS_MIN = 4_000;
+
+    /** Tests abandon their sessions, and an expiry would take a zxid during a later test. */
+    private static final int SESSION_MS_MAX = 600_000;
+
     private static final Duration SOON = Duration.ofSeconds(30);
 
     @TempDir
@@ -56,7 +60,7 @@ class MalformedFramesTest {
         server = Servers.quick(directory)
                 .config("tickTime", "500")
                 .config("minSessionTimeout", Integer.toString(SESSION_MS_MIN))
-                .config("maxSessionTimeout", "60000")
+                .config("maxSessionTimeout", Integer.toString(SESSION_MS_MAX))
                 .property("zookeeper.nio.sessionlessCnxnTimeout", "4000")
                 .property("zookeeper.fsync.warningthresholdms", "600000")
                 .start();
@@ -278,7 +282,6 @@ class MalformedFramesTest {
 
     @Test
     void connectionsThatBreakInAFrameLeaveNothingBehind() throws IOException {
-        int before = connections();
         for (int i = 0; i < 50; i++) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
                 socket.setSoLinger(true, 0); // Closing resets the connection.
@@ -286,7 +289,11 @@ class MalformedFramesTest {
                         .write(ByteBuffer.allocate(100).putInt(FRAME_BYTES_MAX).array());
             }
         }
-        eventually(SOON, () -> assertThat(connections()).isEqualTo(before));
+        eventually(
+                SOON,
+                () -> assertThat(connections())
+                        .as("the other client and srvr itself")
+                        .isEqualTo(2));
     }
 
     @Test
@@ -306,14 +313,15 @@ class MalformedFramesTest {
     void anyTimeoutIsNegotiated(int wanted) throws IOException {
         try (RawClient client = RawClient.open(server.port())) {
             RawClient.Session granted = client.connect(Requests.connectNew(wanted));
-            assertThat(granted.timeoutMs()).isEqualTo(Math.max(SESSION_MS_MIN, Math.min(60_000, wanted)));
+            assertThat(granted.timeoutMs()).isEqualTo(Math.max(SESSION_MS_MIN, Math.min(SESSION_MS_MAX, wanted)));
             client.call(Op.CLOSE_SESSION, Requests.EMPTY);
             zxidsTaken += 2;
         }
     }
 
     private RawClient session() throws IOException {
-        RawClient client = RawClient.session(server.port());
+        RawClient client = RawClient.open(server.port());
+        client.connect(Requests.connectNew(SESSION_MS_MAX));
         zxidsTaken++;
         return client;
     }

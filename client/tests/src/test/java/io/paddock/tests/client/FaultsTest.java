@@ -234,7 +234,8 @@ class FaultsTest extends ClientSuite {
     /** Whatever breaks, and whenever: between the changes of one transaction too. */
     @Test
     void aRecursiveWatchHearsOfEveryChangeOnceAndInOrder() throws Exception {
-        assumeTrue(kind == ServerKind.PADDOCK);
+        assumeTrue(
+                kind == ServerKind.PADDOCK, "ZooKeeper does not replay the events that a persistent watch has missed");
         Events lasting = new Events();
         client.addWatch(base, AddWatchMode.PERSISTENT_RECURSIVE, lasting);
         Random random = new Random(Seeds.fresh());

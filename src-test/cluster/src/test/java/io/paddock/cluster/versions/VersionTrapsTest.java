@@ -197,7 +197,7 @@ class VersionTrapsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource(Versions.UNDER_TEST)
     void treesThatNoDigestHasComparedBecomeEqual(Installation zooKeeper) throws Exception {
-        assumeFalse(Versions.hasDigests(zooKeeper));
+        assumeFalse(Versions.hasDigests(zooKeeper), "needs a ZooKeeper version that writes no digests");
         startPair(zooKeeper, zooKeeper);
         try (RawClient client = session(FOLLOWER)) {
             ok(client, Op.CREATE, Requests.create("/differs", null, 0));

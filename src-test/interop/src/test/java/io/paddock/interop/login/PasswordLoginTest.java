@@ -9,6 +9,7 @@ import io.paddock.client.SessionState;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.interop.login.ClientKind.Session;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
@@ -18,6 +19,7 @@ import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -88,6 +90,12 @@ class PasswordLoginTest {
                 Arguments.of(ClientKind.APACHES, "apaches"));
     }
 
+    /** A server waits only briefly for its appender, so a response can arrive before the log line. */
+    private static void awaitLog(ServerProcess server, String text) {
+        Eventually.eventually(
+                Duration.ofSeconds(30), () -> assertThat(server.log()).contains(text));
+    }
+
     private static ServerProcess server(String name) {
         return name.equals("ours") ? ours : apaches;
     }
@@ -127,6 +135,7 @@ class PasswordLoginTest {
                             setup(Installation.underTest(), "named-" + section).start();
                     Session refused = ClientKind.OURS.logIn(server.connectString(), section)) {
                 refused.awaitRefusal();
+                awaitLog(server, "failed to SASL authenticate");
                 assertThat(server.log().lines().filter(line -> line.contains("failed to SASL authenticate")))
                         .singleElement()
                         .asString()
@@ -194,7 +203,7 @@ class PasswordLoginTest {
                 ClientException failure = (ClientException)
                         stranger.exists("/").handle((stat, why) -> why).join();
                 assertThat(failure.error()).isEqualTo(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
-                assertThat(server.log()).contains("scheme [sasl], closing session. Client 127.0.0.1 must authenticate");
+                awaitLog(server, "scheme [sasl], closing session. Client 127.0.0.1 must authenticate");
             }
         }
     }
@@ -203,9 +212,8 @@ class PasswordLoginTest {
     void anotherMechanismIsNamedInTheLogWithoutItsSecret() throws IOException {
         try (RawClient client = RawClient.session(ours.port())) {
             client.call(OpCode.SASL.code(), Requests.sasl("\0bob\0bob-secret".getBytes(StandardCharsets.UTF_8)));
-            assertThat(ours.log())
-                    .contains("this server accepts only DIGEST-MD5")
-                    .doesNotContain("bob-secret");
+            awaitLog(ours, "this server accepts only DIGEST-MD5");
+            assertThat(ours.log()).doesNotContain("bob-secret");
         }
     }
 
@@ -214,9 +222,8 @@ class PasswordLoginTest {
         try (Client client =
                 Client.builder(ours.connectString()).auth("hunter2", "digest").open()) {
             assertThat(client.exists("/").handle((stat, why) -> why).join()).isNotNull();
-            assertThat(ours.log())
-                    .contains("Client 127.0.0.1 failed to authenticate with an unknown scheme")
-                    .doesNotContain("hunter2");
+            awaitLog(ours, "Client 127.0.0.1 failed to authenticate with an unknown scheme");
+            assertThat(ours.log()).doesNotContain("hunter2");
         }
     }
 }

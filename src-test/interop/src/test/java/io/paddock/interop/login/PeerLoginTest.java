@@ -69,8 +69,9 @@ class PeerLoginTest {
     @CsvSource({"oao, 3", "ooa, 3"})
     void membersWithTheSamePasswordFormAnEnsemble(String kinds, long leader) throws Exception {
         String jaas = JaasFile.write(directory.resolve("jaas.conf"), PASSWORDS).path();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, members(kinds), 0, setup -> logIn(setup, jaas, true))) {
-            ensemble.start(LIMIT);
+        try (TestEnsemble ensemble =
+                TestEnsemble.of(directory, members(kinds), 0, setup -> logIn(setup.beginsWithAQuorum(), jaas, true))) {
+            ensemble.startLedByTheThird(LIMIT);
             assertThat(ensemble.leader()).isEqualTo(leader);
             writeAndReadEverywhere(ensemble);
             for (long sid : ensemble.sids()) {
@@ -121,10 +122,13 @@ class PeerLoginTest {
             Eventually.eventually(
                     LIMIT, () -> assertThat(stranger.log()).contains("rejected this server's DIGEST-MD5 credentials"));
             assertThat(ensemble.mode(3)).isNull();
-            assertThat(ensemble.server(1).log() + ensemble.server(2).log())
-                    .contains(
-                            "SASL authentication failed: user 'peer' sent a wrong password; see section QuorumServer of "
-                                    + jaas);
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(ensemble.server(1).log()
+                                    + ensemble.server(2).log())
+                            .contains(
+                                    "SASL authentication failed: user 'peer' sent a wrong password; see section QuorumServer of "
+                                            + jaas));
         }
     }
 
