@@ -9,6 +9,9 @@ from results import Failure, expect
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 
+# What "How to run the commands" in troubleshooting.md asks for on a secured ensemble.
+SECURED_SHELL = {"zkCli.sh": "paddock shell"}
+
 
 def text(page: str) -> str:
     return (DOCS / page).read_text(encoding="utf-8")

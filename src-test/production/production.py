@@ -193,8 +193,8 @@ class Ensemble:
         subtrees = sorted({client.subtree for client in self.layout.clients if client.subtree})
         commands = [f'create {subtree} "" {self.acl(subtree)}' for subtree in subtrees]
         if self.security.hardened:
-            quota = manual.line("operations/limits.md", "shell setquota")
-            commands += [manual.adapt(quota, {"bin/paddock shell ": "", "/app": subtree}) for subtree in subtrees]
+            quota = manual.line("operations/limits.md", "zkCli.sh setquota")
+            commands += [manual.adapt(quota, {"bin/zkCli.sh ": "", "/app": subtree}) for subtree in subtrees]
             commands += [each for each in manual.block("security/acls.md", "setAcl / ").splitlines() if each.startswith("setAcl")]
         self.shell(*commands, via=self.servers[0].name)
 

@@ -35,7 +35,7 @@ def restore_ensemble(ensemble: Ensemble) -> None:
     expect(len(epochs) == 1, f"The servers start different epochs: {epochs}")
     in_parallel(lambda host: host.run("bin/paddock start"), ensemble.servers)
     ensemble.await_ready()
-    source.run(manual.block(PAGE, "/backups/zk --full")).has(HEALTHY, "restored")
+    source.run(manual.adapt(manual.block(PAGE, "/backups/zk --full"), manual.SECURED_SHELL)).has(HEALTHY, "restored")
     ensemble.shell("get /restored", "delete /restored").has("before-the-backup")
     ensemble.load.await_progress()
     report = ensemble.load.report(start_ns)

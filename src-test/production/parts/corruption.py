@@ -12,17 +12,17 @@ def corrupt_data(ensemble: Ensemble, runbook: Runbook) -> None:
     host = ensemble["zk3"]
     host.run("bin/paddock backup take /backups/zk")
     ensemble.load.await_progress()
-    runbook.run(host, "paddock stop")
+    runbook.run(host, "zkServer.sh stop")
     log = max(host.run(f"cd {DATA}; ls log.*").out.split(), key=lambda name: int(name.removeprefix("log."), 16))
     offset = host.run(f"grep -abo /app/values {DATA}/{log} | tail -4").find(r"^\d+")
     host.run(f"printf corrupt | dd of={DATA}/{log} bs=1 seek={offset} conv=notrunc")
 
     others = [server.address for server in ensemble.servers if server != host]
     host.run("\n".join(f"ip route add unreachable {address}" for address in others), user="root")
-    runbook.run(host, "paddock start")
+    runbook.run(host, "zkServer.sh start")
     wait_until(lambda: host.succeeds(f"test -e {DATA}/quarantine-1/{log}"), "the server has set its files aside")
     ensemble.paddock("status", codes=(3,)).has("Server 3.*quarantined")
-    runbook.run(host, "paddock stop")
+    runbook.run(host, "zkServer.sh stop")
     host.run("\n".join(f"ip route delete unreachable {address}" for address in others), user="root")
 
     runbook.run(host, "quarantine-1/*")
@@ -36,7 +36,7 @@ def corrupt_data(ensemble: Ensemble, runbook: Runbook) -> None:
 
     runbook.run(host, "corrupt-version-2")
     runbook.run(host, "mkdir")
-    runbook.run(host, "paddock start")
+    runbook.run(host, "zkServer.sh start")
     ensemble.await_ready()
     runbook.run(host, "paddock status").has(HEALTHY)
     host.run("rm -r /var/lib/paddock/*-version-2")

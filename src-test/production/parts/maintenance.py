@@ -51,5 +51,5 @@ def certificate_expiry(ensemble: Ensemble, runbook: Runbook) -> None:
     renew(5)
     runbook.run(host, "openssl x509").has("CN ?= ?zk1", "notAfter=")
     renew(365)
-    runbook.run(host, "/metrics").has("^tls_certificate_days 364")
+    runbook.run(host, "commands/monitor").has(r'"tls_certificate_days" ?: ?364\b')
     ensemble["zk3"].run(manual.adapt(manual.block(TLS, "s_client"), {"zk2": host.name})).has("Verification: OK")

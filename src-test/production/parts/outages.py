@@ -6,7 +6,6 @@ from production import Ensemble, in_parallel
 from results import expect, wait_until
 from runbook import Runbook
 
-CURL_CANNOT_CONNECT = 7
 TIMED_OUT = 124
 
 
@@ -15,10 +14,10 @@ def server_down(ensemble: Ensemble, runbook: Runbook) -> None:
     ensemble.kill("zk3")
     ensemble.load.await_progress()
     runbook.run(ensemble["zk2"], "paddock status", codes=(3,)).has("2 of 3 voters are in sync", "Server 3 is down")
-    runbook.run(host, "readyz", codes=(CURL_CANNOT_CONNECT,))
-    runbook.run(host, "bin/paddock start")
+    runbook.run(host, "paddock status", codes=(3,)).has("Server 3 is down")
+    runbook.run(host, "bin/zkServer.sh start")
     ensemble.await_ready()
-    runbook.run(host, "readyz").has("^ready")
+    runbook.run(host, "paddock status").has(HEALTHY)
 
 
 def repeated_elections(ensemble: Ensemble, runbook: Runbook) -> None:
@@ -46,7 +45,7 @@ def no_quorum(ensemble: Ensemble, runbook: Runbook) -> None:
     runbook.run(survivor, "paddock status", codes=(4,)).has("^CRITICAL: There is no quorum", "Server 2 is down", "Server 3 is down")
     ensemble.paddock(f"session {session}", codes=(3,)).has(ensemble["app"].address)  # The journal needs no quorum.
 
-    in_parallel(lambda server: runbook.run(server, "paddock start"), lost)
+    in_parallel(lambda server: runbook.run(server, "zkServer.sh start"), lost)
     ensemble.await_ready()
     runbook.run(survivor, "getent").has(ensemble["zk2"].address)
     runbook.run(survivor, "nc -z").has("succeeded")

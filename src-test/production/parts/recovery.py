@@ -14,7 +14,7 @@ def no_quorum(ensemble: Ensemble, runbook: Runbook) -> None:
     outages.no_quorum(ensemble, runbook)
     survivor, replaced, returning = ensemble.servers
     ensemble.load.await_progress()
-    runbook.run(survivor, "paddock stop")
+    runbook.run(survivor, "zkServer.sh stop")
     ensemble.shell("create /app/lost-write", via=returning.name)
     ensemble.kill(replaced.name)
     ensemble.kill(returning.name)
@@ -23,13 +23,13 @@ def no_quorum(ensemble: Ensemble, runbook: Runbook) -> None:
     runbook.run(survivor, "paddock inspect").has("usable")
     runbook.run(survivor, "--voters").has("can recur", "Nothing was changed")
     runbook.run(survivor, "1,2,3 --apply")
-    runbook.run(survivor, "paddock start")
+    runbook.run(survivor, "zkServer.sh start")
     replaced.run("rm -r /var/lib/paddock/*")
     runbook.run(replaced, "paddock init")
     for host in (replaced, returning):
-        runbook.run(host, "paddock stop")
+        runbook.run(host, "zkServer.sh stop")
         runbook.run(host, "--join", {"zk1.example.com:2181": ensemble.address(survivor.name)})
-        runbook.run(host, "paddock start")
+        runbook.run(host, "zkServer.sh start")
         ensemble.await_ready(survivor.name, host.name)
 
     ensemble.load.await_progress()

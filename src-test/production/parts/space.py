@@ -1,5 +1,6 @@
 """A full tree and a full disk."""
 
+from manual import SECURED_SHELL
 from part import TREE_BYTES_MAX
 from parts.health import HEALTHY
 from production import Ensemble
@@ -18,10 +19,10 @@ def heap_full(ensemble: Ensemble, runbook: Runbook) -> None:
     runbook.run(host, "paddock status", codes=(3, 4)).has("tree")
     wait_until(lambda: host.succeeds(runbook.take("Largest subtrees")), "the log names the largest subtrees")
     runbook.run(host, "Largest subtrees").has("/app/leaked")
-    runbook.run(host, "shell du").has("/app/leaked")
+    runbook.run(host, "zkCli.sh du", SECURED_SHELL).has("/app/leaked")
     runbook.run(host, "paddock sessions").has(ensemble["app"].address)
     runbook.run(host, "backup take")
-    runbook.run(host, "deleteall")
+    runbook.run(host, "deleteall", SECURED_SHELL)
     ensemble.shell(f"create /app/leaked {'x' * VALUE_BYTES}", "delete /app/leaked", on="batch")
 
     runbook.run(host, "grep OutOfMemoryError", codes=(1,))
@@ -29,7 +30,7 @@ def heap_full(ensemble: Ensemble, runbook: Runbook) -> None:
     snapshot = runbook.run(host, "inspect --quick", codes=(0, 3)).find(r"snapshot\.[0-9a-f]+(?:\.\w+)?")
     runbook.run(host, "snapshot summary", {"snapshot.400000133": snapshot}).has("/zookeeper")
     runbook.run(host, "ZK_SERVER_HEAP=", {"4000": "600"})
-    runbook.run(host, "paddock restart")
+    runbook.run(host, "zkServer.sh restart")
     host.run("grep -z ^-Xmx /proc/$(cat /var/lib/paddock/zookeeper_server.pid)/cmdline").has("-Xmx600m")
 
 
@@ -41,7 +42,7 @@ def disk_full(ensemble: Ensemble, runbook: Runbook) -> None:
 
     runbook.run(host, "paddock status", codes=(3,)).has("Server 1 is low on space. Disk")
     runbook.run(host, "du -ah").has("foreign-file")
-    runbook.run(ensemble["zk2"], "deleteall")
+    runbook.run(ensemble["zk2"], "deleteall", SECURED_SHELL)
     runbook.run(host, "purge -n 3")
     runbook.run(host, "purge --keep-one")
     host.run("ls /var/lib/paddock/version-2 | grep -c ^snapshot").has("^1$")

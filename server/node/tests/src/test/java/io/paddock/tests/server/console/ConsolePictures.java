@@ -2,17 +2,11 @@ package io.paddock.tests.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.paddock.testing.TestEnsemble;
-import io.paddock.testing.TestSetup;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,30 +35,24 @@ class ConsolePictures {
 
     private Browser browser;
 
+    @AfterEach
+    void closeBrowser() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
     @Test
     void takeThem() throws Exception {
         Files.createDirectories(pictures);
-        int port = FreePorts.one(); // Who comes first has it; the others go on without an AdminServer.
-        TestEnsemble ensemble = TestEnsemble.of(
-                3,
-                0,
-                new TestSetup()
-                        .realTime()
-                        .set("admin.enableServer", "true")
-                        .set("admin.serverPort", Integer.toString(port)));
-        String url = "http://127.0.0.1:" + port;
-        long shown = Eventually.eventually(LIMIT, () -> {
-            try (InputStream conf = URI.create(url + "/commands/conf").toURL().openStream()) {
-                return new ObjectMapper().readTree(conf).get("server_id").asLong();
-            }
-        });
-        RawClient client = RawClient.session(ensemble.server(shown).port());
+        ConsoleEnsemble ensemble = new ConsoleEnsemble(directory, 0, (server, id) -> {});
+        RawClient client = RawClient.session(ensemble.clientPort(1));
         fill(client);
         Thread traffic = new Thread(() -> ask(client), "traffic");
         traffic.start();
         browser = new Browser(directory.resolve("profile"));
         browser.size(1240, 780);
-        browser.open(url + "/console/#tree:/services/checkout");
+        browser.open(ensemble.url(1) + "#tree:/services/checkout");
         sees("checkout");
         browser.value("document.querySelector('.twist').click()");
         browser.value("location.hash = '#search:/services'");
@@ -73,6 +62,7 @@ class ConsolePictures {
             browser.dark(dark);
             take("search", "#search", "matches", dark);
             take("tree", "#tree:/services/checkout", "replicas", dark);
+            take("history", "#history:/config", "digest:deploy", dark);
             take("large", "#tree:/users/u00500", "u00500", dark);
             take("ensemble", "#ensemble", "follower", dark);
             take("activity", "#activity", "/users", dark);
@@ -107,7 +97,6 @@ class ConsolePictures {
         over.set(true);
         traffic.join();
         System.out.println("complaints: " + browser.complaints());
-        browser.close();
         client.close();
         ensemble.close();
     }
@@ -153,6 +142,7 @@ class ConsolePictures {
     }
 
     private static void fill(RawClient client) throws IOException {
+        client.call(Op.AUTH, Requests.auth("digest", "deploy:secret".getBytes(StandardCharsets.UTF_8)));
         for (String path : List.of("/services", "/users", "/config", "/locks", "/brokers")) {
             client.call(Op.CREATE, Requests.create(path, null, 0));
         }
@@ -168,6 +158,9 @@ class ConsolePictures {
         client.call(
                 Op.CREATE,
                 Requests.create("/config/timeouts", "connect=500\nread=2000\n".getBytes(StandardCharsets.UTF_8), 0));
+        client.call(
+                Op.SET_DATA,
+                Requests.setData("/config/timeouts", "connect=500\nread=5000\n".getBytes(StandardCharsets.UTF_8), -1));
         client.call(Op.GET_DATA, Requests.read("/config/timeouts", true));
     }
 
