@@ -10,6 +10,13 @@
   <name>Paddock</name>
   <description>A replicated coordination server that speaks the ZooKeeper protocol.</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+    </license>
+  </licenses>
+
   <modules>
     <module>bom</module>
     <module>common</module>
@@ -329,7 +336,6 @@
           <version>3.12.0</version>
           <configuration>
             <quiet>true</quiet>
-            <!-- The compiler has looked at the code, and people at the comments. -->
             <doclint>none</doclint>
             <notimestamp>true</notimestamp>
             <detectJavaApiLink>false</detectJavaApiLink>
@@ -487,6 +493,95 @@
       <properties>
         <excludedGroups/>
       </properties>
+    </profile>
+    <!-- Test JVMs get JaCoCo's agent. The profile of the same name in server/pom.xml covers the processes that they start. -->
+    <profile>
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>coverage</name>
+        </property>
+      </activation>
+      <properties>
+        <jacoco.version>0.8.14</jacoco.version>
+        <coverage.directory>${maven.multiModuleProjectDirectory}/target/coverage</coverage.directory>
+        <!-- Every JVM appends to this file when it exits. -->
+        <coverage.data>${coverage.directory}/jacoco.exec</coverage.data>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <destFile>${coverage.data}</destFile>
+                  <includes>
+                    <include>io.paddock.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.jacoco</groupId>
+                <artifactId>org.jacoco.ant</artifactId>
+                <version>${jacoco.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <!-- With -pl, any module can be the last one. So each module that has added data rewrites the report. -->
+                <id>coverage-report</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target xmlns:if="ant:if">
+                    <taskdef resource="org/jacoco/ant/antlib.xml" classpathref="maven.plugin.classpath"/>
+                    <condition property="coverage.hasNewData">
+                      <and>
+                        <available file="${coverage.data}"/>
+                        <length file="${coverage.data}" when="greater" length="0"/>
+                        <not>
+                          <uptodate srcfile="${coverage.data}" targetfile="${coverage.directory}/jacoco.xml"/>
+                        </not>
+                      </and>
+                    </condition>
+                    <report if:set="coverage.hasNewData">
+                      <executiondata>
+                        <file file="${coverage.data}"/>
+                      </executiondata>
+                      <structure name="Paddock">
+                        <classfiles>
+                          <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/classes,*/*/target/classes"
+                                  excludes="src-test/**"/>
+                        </classfiles>
+                        <sourcefiles encoding="UTF-8">
+                          <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/src/main/java,*/*/src/main/java"/>
+                        </sourcefiles>
+                      </structure>
+                      <html destdir="${coverage.directory}"/>
+                      <xml destfile="${coverage.directory}/jacoco.xml"/>
+                    </report>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- In a clone, the formatter looks only at files that differ from the upstream branch. The long tier checks all files. -->
     <profile>

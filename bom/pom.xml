@@ -11,6 +11,13 @@
   <name>Paddock BOM</name>
   <description>The versions of Paddock's artifacts that belong together.</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+    </license>
+  </licenses>
+
   <properties>
     <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
   </properties>

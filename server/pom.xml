@@ -174,6 +174,26 @@
                   <dst>/usr/share/doc/paddock/copyright</dst>
                 </data>
                 <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/deb-docs/changelog.gz</src>
+                  <dst>/usr/share/doc/paddock/changelog.gz</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/deb-docs/NEWS.gz</src>
+                  <dst>/usr/share/doc/paddock/NEWS.gz</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/deb-docs/paddock.1.gz</src>
+                  <dst>/usr/share/man/man1/paddock.1.gz</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/deb-docs/completion</src>
+                  <dst>/usr/share/bash-completion/completions/paddock</dst>
+                </data>
+                <data>
                   <type>link</type>
                   <linkName>/usr/share/paddock/conf</linkName>
                   <linkTarget>/etc/paddock</linkTarget>
@@ -215,6 +235,25 @@
             </configuration>
           </execution>
           <execution>
+            <id>deb-docs</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java sourcefile="${project.basedir}/src/deb/PackageDocs.java" classpathref="maven.runtime.classpath"
+                      fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg file="${project.basedir}/.."/>
+                  <arg file="${project.build.directory}/deb-docs"/>
+                  <arg value="${project.version}"/>
+                  <arg value="${project.build.outputTimestamp}"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>chart</id>
             <phase>prepare-package</phase>
             <goals>
@@ -251,8 +290,66 @@
     </plugins>
   </build>
 
-  <!-- The parent explains this profile. -->
   <profiles>
+    <!--
+      Instruments the jars in target/paddock, but not those in the archives and the .deb. An agent would miss many processes, because the
+      scripts do not pass it to their tools. JaCoCo's runtime goes into paddock-common, so that no class path changes.
+    -->
+    <profile>
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>coverage</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-instrument</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <taskdef resource="org/jacoco/ant/antlib.xml" classpathref="maven.plugin.classpath"/>
+                    <property name="coverage.lib" location="${project.build.directory}/paddock/lib"/>
+                    <property name="coverage.work" location="${project.build.directory}/instrumentation"/>
+                    <delete dir="${coverage.work}"/>
+                    <move todir="${coverage.work}/original">
+                      <fileset dir="${coverage.lib}" includes="paddock-*.jar,zookeeper-*.jar"/>
+                    </move>
+                    <instrument destdir="${coverage.lib}">
+                      <fileset dir="${coverage.work}/original"/>
+                    </instrument>
+                    <copy todir="${coverage.work}">
+                      <javaresource name="jacocoagent.jar" classpathref="maven.plugin.classpath"/>
+                    </copy>
+                    <propertyfile file="${coverage.work}/jacoco-agent.properties">
+                      <entry key="destfile" value="${coverage.data}"/>
+                      <!-- The default would look up the host's name. -->
+                      <entry key="sessionid" value="process"/>
+                    </propertyfile>
+                    <zip destfile="${coverage.lib}/paddock-common-${project.version}.jar" update="true">
+                      <zipfileset src="${coverage.work}/jacocoagent.jar" includes="org/jacoco/**"/>
+                      <fileset file="${coverage.work}/jacoco-agent.properties"/>
+                    </zip>
+                    <!-- Some tests run a process as another user. -->
+                    <touch file="${coverage.data}" mkdirs="true"/>
+                    <chmod file="${coverage.data}" perm="a+w"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The parent explains this profile. -->
     <profile>
       <id>first-start</id>
       <activation>
@@ -314,6 +411,10 @@
             <executions>
               <execution>
                 <id>unit</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>deb-docs</id>
                 <phase>none</phase>
               </execution>
               <execution>

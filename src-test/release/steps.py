@@ -88,7 +88,7 @@ STEPS = [
         "packages-install",
         f'{BUILD} && earlier=$(src-test/support/release-distribution {RELEASES[-1]}) && src-test/packages/install "$earlier"',
         EVERYTHING,
-        programs=(("mmdebstrap", "mmdebstrap"),),
+        programs=(("lintian", "lintian"), ("mmdebstrap", "mmdebstrap")),
         root=True,
     ),
     Step(

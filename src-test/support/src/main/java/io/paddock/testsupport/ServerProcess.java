@@ -183,6 +183,7 @@ public final class ServerProcess implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (isAlive()) {
+            Coverage.saveBeforeKill(process.toHandle());
             kill();
         }
     }

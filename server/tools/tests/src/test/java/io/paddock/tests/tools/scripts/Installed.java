@@ -1,6 +1,7 @@
 package io.paddock.tests.tools.scripts;
 
 import io.paddock.testsupport.Bash;
+import io.paddock.testsupport.Coverage;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
@@ -200,6 +201,7 @@ public final class Installed implements AutoCloseable {
                         .filter(process ->
                                 process.info().commandLine().orElse("").contains("QuorumPeerMain"))
                         .ifPresent(process -> {
+                            Coverage.saveBeforeKill(process);
                             process.destroyForcibly();
                             process.onExit()
                                     .orTimeout(LIMIT_S, TimeUnit.SECONDS)
