@@ -204,16 +204,17 @@ find_sampling_flags() {
 
 # Sets crash_flags. The JVM's own file names contain the process ID, so a server that fails at every start would fill the disk.
 # With fixed names, the JVM keeps the first heap dump and the last crash report. An operator's own choice wins.
+# The names match the patterns with which operators collect the JVM's files. Process 1 has a fixed name anyway.
 find_crash_flags() {
   local chosen=" $SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS ${container_flags[*]}"
-  local options_file='[[:space:]]@|-XX:VMOptionsFile=' existing=$ZOO_LOG_DIR report=hs_err.log
+  local options_file='[[:space:]]@|-XX:VMOptionsFile=' existing=$ZOO_LOG_DIR report=hs_err_pid.log
   crash_flags=()
   # The JVM reads these files before the command line, which would override a choice in them.
   [[ ! " $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" =~ $options_file && $chosen != *-XX:Flags=* ]] || return 0
   # If the JVM cannot write the report, it goes back to its own name. The log directory is created later.
   while [[ ! -e $existing && $existing == */* ]]; do existing=${existing%/*}; done
   [ ! -w "${existing:-/}" ] || report=$ZOO_LOG_DIR/$report
-  [[ $chosen == *HeapDumpPath=* ]] || crash_flags+=(-XX:HeapDumpPath=paddock.hprof)
+  [[ $$ == 1 || $chosen == *HeapDumpPath=* ]] || crash_flags+=(-XX:HeapDumpPath=java_pid.hprof)
   [[ $chosen == *ErrorFile=* ]] || crash_flags+=("-XX:ErrorFile=$report")
   # A crash of the compiler would add replay_pid<pid>.log.
   [[ $chosen == *ReplayData* ]] || crash_flags+=(-XX:-DumpReplayDataOnError)

@@ -154,7 +154,7 @@ public final class WindowsServer {
                 "-Dzookeeper.log.file=" + logName() + ".log",
                 "-Dpaddock.start.privateData=true",
                 "-XX:+HeapDumpOnOutOfMemoryError",
-                "-XX:HeapDumpPath=paddock.hprof",
+                "-XX:HeapDumpPath=java_pid.hprof",
                 "-XX:OnOutOfMemoryError=taskkill /f /pid %p"));
         if (Runtime.version().feature() >= 24) {
             command.add("--enable-native-access=ALL-UNNAMED");

@@ -42,7 +42,7 @@ class OutOfMemoryTest extends WithOneServer {
                 isolated + "'" + paddock.script("zkServer.sh") + "' start-foreground '" + server.file() + "'");
         assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(3);
         assertThat(outcome.out()).contains("Terminating due to java.lang.OutOfMemoryError");
-        assertThat(PrivateDataTest.mode(paddock.base().resolve("paddock.hprof")))
+        assertThat(PrivateDataTest.mode(paddock.base().resolve("java_pid1.hprof")))
                 .isEqualTo("rw-------");
     }
 
@@ -59,8 +59,8 @@ class OutOfMemoryTest extends WithOneServer {
         try (Stream<Path> files = Files.walk(paddock.base())) {
             assertThat(files.filter(file -> file.toString().matches(".*(hprof|hs_err.*)")))
                     .containsExactlyInAnyOrder(
-                            paddock.base().resolve("paddock.hprof"),
-                            paddock.home().resolve("logs/hs_err.log"));
+                            paddock.base().resolve("java_pid.hprof"),
+                            paddock.home().resolve("logs/hs_err_pid.log"));
         }
     }
 
