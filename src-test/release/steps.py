@@ -19,7 +19,7 @@ OLDER_SERVER_TESTS = (
     "LostWritesTest#nothingChangesWithAnOlderRelease",
     "StatusTest#anEarlierReleaseIsShownAndTheLeaderVouchesForServersWithUnknownPorts",
 )
-MIXED_RELEASE_TESTS = ("MixedReleasesTest", "MixedReleaseClientsTest", "KeeperEnsembleTest")
+MIXED_RELEASE_TESTS = ("MixedReleasesTest", "MixedReleaseClientsTest", "KeeperEnsembleTest", "RaiseVersionsEnsembleTest")
 ONLY_WITHOUT_DIGESTS = "VersionTrapsTest#treesThatNoDigestHasComparedBecomeEqual"
 SUITE_SKIPS = (
     # Other steps run these.
@@ -32,6 +32,8 @@ SUITE_SKIPS = (
     "FaultsTest#aRecursiveWatchHearsOfEveryChangeOnceAndInOrder",
     # These need a file that the user cannot use, and the check runs as root.
     "ClassArchiveTest#besideJarsThatAreNotOursItIsKeptAmongTheLogs",
+    "DurableFilesTest#aFailedDirectoryFsyncIsAnError",
+    "ExportFileTest#anExportToAWriteOnlyDirectorySucceeds",
     "InstallationDoctorTest#anUnreadableLogIsABlocker",
 )
 NEED_A_NEWER_JDK = ("VirtualThreadsTest", "StartupDoctorTest#aNewJavaRefusesTheSecurityManagerAndAcceptsAnAutomaticArchive")
@@ -45,6 +47,15 @@ SUITE_PARTS = {
     "interop": ("interop", "src-test/interop", ()),
     "faults": ("faults", "src-test/faults", ()),
     "cluster": ("cluster", "src-test/cluster", ()),
+}
+
+# The modules whose tests from the previous release run against this build.
+RELEASE_TEST_MODULES = {
+    "testing": "testing",
+    "micrometer": "client/micrometer",
+    "client": "client/tests",
+    "server": "server/node/tests",
+    "tools": "server/tools/tests",
 }
 
 
@@ -118,6 +129,17 @@ STEPS = [
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
     maven("all-leaks", "src-test/cluster", "LeakTest", "-Dleaks=all"),
     *(Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS) for each in RELEASES),
+    Step("old-tests-self-test", "python3 src-test/api/test_verdict.py", ("src-test/api/",), jdk=None),
+    *(
+        Step(
+            f"old-tests-{name}",
+            f"src-test/api/release-tests {RELEASES[-1]} {module}",
+            ("src-test/api/", "deploy/"),
+            programs=BROWSER if name == "server" else (),
+            root=True,
+        )
+        for name, module in RELEASE_TEST_MODULES.items()
+    ),
     Step(
         "release-be4c6172-clients",
         f"src-test/cluster/mixed-releases be4c6172 '{','.join(OLDER_SERVER_TESTS)}'",

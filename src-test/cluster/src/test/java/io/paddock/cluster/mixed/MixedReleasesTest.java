@@ -14,6 +14,7 @@ import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,14 +70,30 @@ class MixedReleasesTest {
                 ensemble.start(LIMIT);
                 catchUpByDiffAndBySnap(ensemble, 3, loads);
 
-                Map<String, String> acknowledged = new HashMap<>();
-                for (PipelinedLoad load : loads) {
-                    acknowledged.putAll(load.finish());
-                }
-                Contents.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
-                Map<String, String> shown = Contents.of(ensemble, 1);
-                acknowledged.forEach(
-                        (path, data) -> assertThat(shown.get(path)).as(path).endsWith(data));
+                expectAcknowledgedWrites(ensemble, loads);
+            }
+        }
+    }
+
+    /** Follows the manual: one server at a time on its own data, and the leader last. */
+    @Test
+    void aRollingUpgradeAndADowngradeUnderLoadKeepAllWritesAndSessions() throws Exception {
+        Installation release = Installation.release();
+        try (TestEnsemble ensemble = TestEnsemble.of(directory, release, release, release)) {
+            ensemble.start(LIMIT);
+            try (PipelinedLoad one = load(ensemble, 1);
+                    PipelinedLoad two = load(ensemble, 2);
+                    PipelinedLoad three = load(ensemble, 3);
+                    Client owner = Client.builder(ensemble.connectString())
+                            .sessionTimeout(Duration.ofSeconds(40))
+                            .open()) {
+                owner.blocking().create(NewNode.ephemeral("/owned"));
+                List<PipelinedLoad> loads = List.of(one, two, three);
+                awaitProgress(loads);
+                replaceEachServer(ensemble, Installation.paddock(), loads);
+                replaceEachServer(ensemble, release, loads);
+                expectAcknowledgedWrites(ensemble, loads);
+                assertThat(Contents.of(ensemble, 1)).containsKey("/owned");
             }
         }
     }
@@ -105,6 +122,31 @@ class MixedReleasesTest {
             Contents.expectEqual(ensemble, List.of("/second"));
             assertThat(synchronizations(ensemble)).isEqualTo(before);
         }
+    }
+
+    private static void replaceEachServer(TestEnsemble ensemble, Installation next, List<PipelinedLoad> loads)
+            throws Exception {
+        long leader = ensemble.leader();
+        List<Long> leaderLast = ensemble.sids().stream()
+                .sorted(Comparator.comparing(sid -> sid == leader))
+                .toList();
+        for (long sid : leaderLast) {
+            ensemble.server(sid).stop();
+            ensemble.replace(sid, next);
+            ensemble.start(LIMIT);
+            awaitProgress(loads);
+        }
+    }
+
+    private static void expectAcknowledgedWrites(TestEnsemble ensemble, List<PipelinedLoad> loads) throws Exception {
+        Map<String, String> acknowledged = new HashMap<>();
+        for (PipelinedLoad load : loads) {
+            acknowledged.putAll(load.finish());
+        }
+        Contents.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
+        Map<String, String> shown = Contents.of(ensemble, 1);
+        acknowledged.forEach(
+                (path, data) -> assertThat(shown.get(path)).as(path).endsWith(data));
     }
 
     private static long synchronizations(TestEnsemble ensemble) throws IOException {
