@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.peer.ZabOptions;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Elections while the servers' static member lists differ, or while some names do not resolve (H36, H51, L9). */
@@ -71,6 +75,33 @@ class MemberListScenarioTest {
         stage.pass(500);
         stage.boot(2, 3);
         assertThat(stage.leaderOf(1, 2, 3).sid()).isNotEqualTo(5);
+    }
+
+    /** The outsider is elected by its own shorter list, but one of its voters cannot connect to it. All servers have backed off before. */
+    @Test
+    void aCandidateThatIsElectedInVainDoesNotStarveTheQuorum() {
+        for (int seed = 0; seed < 100; seed++) {
+            List<Long> sids = new ArrayList<>(List.of(1L, 2L, 3L, 4L, 5L));
+            Collections.shuffle(sids, new Random(seed));
+            long outsider = sids.get(0);
+            long cutOff = sids.get(1);
+            List<Long> others = sids.subList(3, 5);
+            Stage stage =
+                    withData(new Stage(new Simulation(seed, 5, 0, ZabOptions.of(2_000, 10, 5), Trace.Told.THE_END)));
+            stage.configure(List.of(outsider), sids.stream().limit(4).sorted().toList());
+            network(stage).misresolve(cutOff, outsider, true);
+            for (long other : others) {
+                network(stage).misresolve(cutOff, other, true);
+                network(stage).misresolve(other, cutOff, true);
+            }
+            Stream.concat(Stream.of(outsider, cutOff), others.stream()).forEach(stage::boot);
+            stage.pass(20_000);
+            network(stage).resolveAll();
+            network(stage).misresolve(cutOff, outsider, true);
+            stage.await(
+                    "a leader with seed " + seed,
+                    () -> sids.stream().map(stage::peer).anyMatch(peer -> peer.isUp() && peer.leads()));
+        }
     }
 
     /** The old list could decide without servers 2 and 3, but not without server 1, which supports the same candidate. */

@@ -10,7 +10,8 @@ import java.util.TreeMap;
  * best vote may reach too few voters, or count by another member list. As long as it runs, its vote beats every vote that could succeed.
  *
  * <ol>
- *   <li>The round number selects the candidate, so servers that share a list agree on it without another message.
+ *   <li>The round number selects the candidate, so servers that share a list agree on it without another message. If that voter is
+ *       absent, the best vote wins the round.
  *   <li>A server votes for that candidate unless its own history is later. Rounds time out, so every voter gets a turn.
  *   <li>In any connected quorum, no server is ahead of the one with the latest history. That server wins in its turn.
  * </ol>
@@ -73,11 +74,9 @@ final class CandidateRotation {
     OptionalLong candidateOf(long round, Quorums quorums, long nowMs) {
         if (isActive(quorums, nowMs)) {
             List<Long> voters = quorums.voters();
-            for (int i = 0; i < voters.size(); i++) {
-                long voter = voters.get(Math.floorMod(round + i, voters.size()));
-                if (quorums.weight(voter) > 0 && isPresent(voter, nowMs)) {
-                    return OptionalLong.of(voter);
-                }
+            long voter = voters.get(Math.floorMod(round, voters.size()));
+            if (quorums.weight(voter) > 0 && isPresent(voter, nowMs)) {
+                return OptionalLong.of(voter);
             }
         }
         return OptionalLong.empty();

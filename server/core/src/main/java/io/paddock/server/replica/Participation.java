@@ -51,6 +51,8 @@ public final class Participation {
     private static final long ELECTED_PAUSE_MS_MIN = 320;
 
     private static final long PAUSE_MS_MAX = 2_000;
+    /** Even half of it outlasts the pauses of the other servers, so that they meet without this one (hazard H31). */
+    private static final long ELECTED_PAUSE_MS_MAX = 6_000;
     /** In a row: from here on an attempt is a single dial, and the pause a third of a second or more. */
     private static final int FAILURES_OFTEN = 5;
 
@@ -491,8 +493,7 @@ public final class Participation {
         }
         if (next instanceof Looking looking) {
             failures = looking.failed() ? Math.min(failures + 1, 8) : 0;
-            long firstMs = last instanceof Establishing ? ELECTED_PAUSE_MS_MIN : PAUSE_MS_MIN;
-            long pauseMs = Math.min(PAUSE_MS_MAX, firstMs << failures);
+            long pauseMs = pauseMsAfter(last);
             lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
             lookingForLeader = false;
             election.suspend();
@@ -516,6 +517,15 @@ public final class Participation {
             masters.beginAnew();
         }
         transitions.transition(last, next);
+    }
+
+    private long pauseMsAfter(EnsembleRole failed) {
+        if (failed instanceof Establishing) {
+            return Math.min(ELECTED_PAUSE_MS_MAX, ELECTED_PAUSE_MS_MIN << failures);
+        } else if (failed instanceof Discovering discovering && discovering.hasTakenLong(nowMs)) {
+            return PAUSE_MS_MIN; // The attempt itself limits the rate, and the next election may need this vote.
+        }
+        return Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN << failures);
     }
 
     static long epochOf(EnsembleRole serving) {

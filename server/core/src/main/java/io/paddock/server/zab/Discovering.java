@@ -128,9 +128,14 @@ public final class Discovering implements EnsembleRole {
         return this;
     }
 
+    /** Whether this attempt has used up the time for dialling. */
+    public boolean hasTakenLong(long nowMs) {
+        return nowMs - begunMs >= DIALLING_MS_MAX;
+    }
+
     @Override
     public EnsembleRole onDialFailed(long nowMs, EnsembleEffects effects) {
-        boolean late = dials >= DIALS_MIN && nowMs - begunMs >= DIALLING_MS_MAX;
+        boolean late = dials >= DIALS_MIN && hasTakenLong(nowMs);
         if (dials == DIALS_MAX || late || !master.leads()) {
             return new Looking(master + " cannot be reached", true);
         }
