@@ -11,10 +11,11 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * Many identities of one connection, each once. A client sends all its logins again whenever it connects, and each request that waits keeps the list as it
- * was when the request came. So a list with one more shares the array of the one before it, and is made in constant time.
+ * The identities of a connection that has many, without duplicates. A client sends all its credentials again whenever
+ * it connects, and each waiting request keeps the list as it was when the request arrived. So a list with one more
+ * identity shares the array of its predecessor, and is created in constant time.
  *
- * <p>Immutable: nothing below the size of a list is ever written again.
+ * <p>Immutable: no array element below a list's size is ever written again.
  */
 public final class IdentityList extends AbstractList<AuthId> implements RandomAccess {
 

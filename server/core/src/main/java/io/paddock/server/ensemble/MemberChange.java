@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What the members are after a request to change them (client protocol, section 3.8, reconfig). */
+/** Computes the membership that results from a reconfig request (client protocol, section 3.8, reconfig). */
 public final class MemberChange {
 
     /** Hosts that mean another machine on each machine. */

@@ -5,10 +5,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /**
- * Somebody outside who lets one of two voters go on without the other (specification, quorum protocol 3.3). What is acknowledged then is
- * on one disk, and there is one leader only as long as it never says yes to both.
+ * An external arbiter that lets one of two voters continue without the other (specification, quorum protocol 3.3).
+ * Writes that are acknowledged meanwhile are on only one disk. The oracle must never approve both voters, or there can
+ * be two leaders.
  *
- * <p>It is asked at each decision that needs it: a yes that was remembered would outlive a pause of this process. Immutable.
+ * <p>The server asks the oracle at each decision that needs it, because a cached approval could be stale after a pause
+ * of this process. Immutable.
  */
 public final class Oracle {
 

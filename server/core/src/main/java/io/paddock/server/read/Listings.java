@@ -9,13 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The encoded names of the children of large znodes that are listed again and again, as after each change by all who watch them. To copy them takes
- * a tenth of the time of a walk over the children, for which commits wait too. A list is kept when it is asked for a second time, so a queue
- * that changes between any two requests pays nothing.
+ * Caches the encoded child names of large znodes that clients list repeatedly, as all watchers do after each change.
+ * Copying the names takes a tenth of the time of a walk over the children, and commits wait for that walk. A list is
+ * cached on the second request for it, so a queue that changes between any two requests causes no extra work.
  *
  * <p>The sorted groups of {@link ChildPages} share this cache and its limit.
  *
- * <p>For one thread at a time, behind the gate, and one tree.
+ * <p>For one tree, and for one thread at a time, which holds the tree lock.
  */
 final class Listings {
 
@@ -28,15 +28,16 @@ final class Listings {
     private static final long ALL = Long.MIN_VALUE;
 
     /**
-     * Tells the children of a znode from all that one with this number has had. New ones stand last and have a later zxid than all that were ever listed;
-     * without any of them, there can only be fewer.
+     * Distinguishes a znode's current children from every earlier child list under the same znode number. A new child
+     * is last in the list, and has a later czxid than every child listed before. Without a new child, the count can
+     * only fall.
      */
     private record Children(int count, long lastCzxid, int cversion) {}
 
     /** @param czxid of a group, or {@link #ALL} for the list of all children */
     private record Key(int parent, long czxid) {}
 
-    /** @param names null until it is asked for again */
+    /** @param names null until the second request for the list */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Listing(Children children, byte[] names, ChildPages.Group group) {
         int bytes() {

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class ReplicaDriver {
 
-    /** The surroundings of the replica. The driver calls them only inside a step. */
+    /** The replica's environment. The driver calls it only inside a step. */
     public interface Host {
 
         /** Writes the proposals to the log, and takes ownership of the list. Completion arrives as {@link ReplicaInput.LogSynced}. */

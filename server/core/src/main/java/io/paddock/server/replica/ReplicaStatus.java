@@ -1,8 +1,8 @@
 package io.paddock.server.replica;
 
 /**
- * The numbers that operators see of a replica, all from one moment. One query gets them all, because each query waits
- * for a step.
+ * A replica's statistics for operators, all from one moment. One query gets them all, because each query waits for a
+ * step.
  *
  * @param lastZxid the zxid of the tree; on a leader, at least the start of its epoch
  * @param znodes counted as ZooKeeper does, with the root twice, so that all servers of a mixed ensemble agree

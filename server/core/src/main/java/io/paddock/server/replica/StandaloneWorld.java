@@ -8,9 +8,9 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.function.Consumer;
 
 /**
- * The world of a server that is alone: its log, which is the quorum, and nobody else.
+ * The environment of a standalone server. The server has no peers, so its own log is the quorum.
  *
- * @param log takes what is to be written; what is on disk comes back by {@link Replica#onLogSynced}
+ * @param log receives the proposals to write; {@link Replica#onLogSynced} reports when they are on disk
  */
 record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
 

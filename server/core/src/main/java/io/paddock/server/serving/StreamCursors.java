@@ -7,11 +7,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 /**
- * Where the loops of one term are in the {@link Applied} stream, so that the links behind all of them can be taken apart. To drop them is
- * not enough: a collection of the young generation takes every old object for alive. One link that has grown old would keep all later
- * ones, with their requests and data, until those are old too.
+ * Tracks the positions of one term's event loops in the {@link Applied} stream, and unlinks the batches that all loops
+ * have passed. Dropping the references to those batches is not enough, because a young garbage collection treats every
+ * object in the old generation as live. One promoted batch would keep all later batches alive, with their requests and
+ * data, until those are promoted too.
  *
- * <p>Owned by the replica thread, but for {@link #ofNextLoop}.
+ * <p>Owned by the replica thread, except for {@link #ofNextLoop}.
  */
 final class StreamCursors {
     private final AtomicReferenceArray<Applied> cursors;

@@ -10,6 +10,6 @@ import java.util.function.Consumer;
  * A shard's access to the replica during one period in which the server serves clients.
  *
  * @param start where the shard begins to follow the stream
- * @param onPassed is told each batch that the shard has finished; the shard needs no earlier batch
+ * @param onPassed receives each batch that the shard has finished; the shard needs no earlier batch
  */
 public record Term(Tree tree, ReadGate gate, Submission.Port replica, Applied start, Consumer<Applied> onPassed) {}

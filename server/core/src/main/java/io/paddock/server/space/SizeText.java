@@ -2,7 +2,7 @@ package io.paddock.server.space;
 
 import java.util.Locale;
 
-/** Sizes for people to read. A KB is 1,024 bytes, as in the heap settings. */
+/** Formats sizes as human-readable text. A KB is 1,024 bytes, as in the heap settings. */
 public final class SizeText {
 
     private static final String[] UNITS = {"KB", "MB", "GB", "TB", "PB", "EB"};

@@ -6,7 +6,7 @@ import io.paddock.server.space.HeapRegions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The room that an access control list takes, in bytes. */
+/** Computes the size of an ACL in bytes, encoded and on the heap. */
 public final class AclSizes {
 
     /** Its permissions, and the lengths of two strings. */

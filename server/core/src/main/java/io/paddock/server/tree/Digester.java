@@ -4,10 +4,11 @@ import io.paddock.common.wire.BigEndian;
 import java.util.zip.CRC32;
 
 /**
- * Computes the {@link NodeDigest} of one znode after the other. Java's CRC goes byte by byte at both ends of each range, which takes longer than to copy a short
- * znode: so its parts are laid side by side, and summed as one.
+ * Computes the {@link NodeDigest} of one znode at a time. Java's CRC processes both ends of each range byte by byte,
+ * which takes longer than copying a small znode. So this class copies the parts of a small znode into one array, and
+ * checksums a single range.
  *
- * <p>Owned by who changes the tree.
+ * <p>Owned by the thread that changes the tree.
  */
 final class Digester {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ephemerals of a {@link Tree} at one moment. To make the paths of millions takes seconds, which the replica thread does not have.
- * Immutable; whoever took it closes it, as a {@link TreeCapture}.
+ * The ephemerals of a {@link Tree} at one moment. Building millions of paths takes seconds, which is too long for the
+ * replica thread. Immutable. The caller must close the capture, like a {@link TreeCapture}.
  */
 public final class EphemeralsCapture implements AutoCloseable {
 

@@ -4,9 +4,9 @@ import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 
 /**
- * The data of a znode, where it lies in an array that is only borrowed.
+ * The data of a znode, as a range of a borrowed array.
  *
- * @param in null if the data is null; the length is 0 then
+ * @param in null if the data is null; the length is then 0
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Slice(byte[] in, int from, int length) {

@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Changes the znodes of a {@link Tree}, and with each change all that follows from them: index, ACL table, owners, quotas, and the sums.
- * What a change means is said at the method of the tree that has its name.
+ * Changes the znodes of a {@link Tree}, and updates all derived state: the index, the ACL table, the owners, the quotas
+ * and the totals. Each change is documented at the tree's method of the same name.
  *
- * <p>Owned by the replica thread. Only the sums may be read by others, behind the gate.
+ * <p>Owned by the replica thread. Other threads may read only the totals, under the tree lock.
  */
 final class TreeWriter {
 

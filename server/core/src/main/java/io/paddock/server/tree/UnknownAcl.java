@@ -6,8 +6,8 @@ import io.paddock.common.Path;
 import java.util.List;
 
 /**
- * Stands for the list of a znode that a snapshot of Apache's server shows without it, until the transaction is applied that gave it (storage, section
- * 5.5).
+ * A placeholder for an ACL that is missing from a ZooKeeper snapshot. A znode keeps the placeholder until the
+ * transaction that set its ACL is applied (storage, section 5.5).
  */
 public final class UnknownAcl {
 

@@ -1,6 +1,6 @@
 package io.paddock.server.txn;
 
-/** What the leader knows of sessions. */
+/** The leader's view of which sessions are open, and which are global. */
 @FunctionalInterface
 public interface KnownSessions {
 

@@ -3,7 +3,7 @@ package io.paddock.server.txn;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.Reconfig;
 
-/** Who knows the members of the ensemble, and whether they may be changed now. */
+/** Decides whether the ensemble's membership may change now, and computes the new membership. */
 @FunctionalInterface
 public interface MemberChanges {
 

@@ -9,8 +9,8 @@ import io.paddock.server.tree.Tree;
 import java.util.List;
 
 /**
- * A znode as it will be when all that is proposed has been applied: what preparation and the digest need to know of it.
- * A change is made on a {@link #copy}, so that an undone multi finds the former form untouched.
+ * A znode as it will be once all proposals are applied, with only the fields that request preparation and the digest
+ * need. Each change is made on a {@link #copy}, so the previous state is intact if a multi is rolled back.
  */
 final class ProposedZnode {
 

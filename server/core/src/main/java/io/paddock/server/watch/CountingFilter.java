@@ -1,9 +1,10 @@
 package io.paddock.server.watch;
 
 /**
- * A set of hashes that may say yes for one that it does not have, and never says no for one that it has.
+ * A set of hashes that can return false positives, but no false negatives.
  *
- * <p>Changed by one thread. Another may ask: it sees all that was added before a volatile write of the owner that it has read, and has not been removed.
+ * <p>One thread owns and changes the set. Another thread may query it. After reading a volatile write of the owner,
+ * that thread sees every hash that was added before the write and has not been removed.
  */
 public final class CountingFilter {
 

@@ -3,8 +3,9 @@ package io.paddock.server.watch;
 import java.util.Arrays;
 
 /**
- * A row of {@link Links} that has a good part of all numbers up to its highest, as when a fleet of clients watches the same znodes: a bit for each number and
- * each kind that has occurred. Owned by its {@link WatchTable}.
+ * A row of {@link Links}, stored as one bitmap for each watch kind that has occurred. It is used when a row contains a
+ * large share of the numbers up to its highest, as when many clients watch the same znodes. Owned by its
+ * {@link WatchTable}.
  */
 final class DenseRow {
 

@@ -2,7 +2,10 @@ package io.paddock.server.watch;
 
 import java.util.Arrays;
 
-/** The bytes of watched paths that are too long for a page, by numbers that are used again. Owned by their {@link PathText}. */
+/**
+ * Stores the watched paths that are too long for a page. Each path has a number, which is reused after the path's
+ * removal. Owned by its {@link PathText}.
+ */
 final class LongPaths {
 
     private byte[][] paths = new byte[0][];

@@ -4,8 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Paths one behind the other in one array, each known by its index. As objects, a million would take three times the heap, and the
- * collections that copy them would stop clients. Filled by one thread, and then only read.
+ * Stores paths consecutively in one array, and addresses them by index. As objects, a million paths would take 3 times
+ * the heap, and the garbage collections that copy them would pause clients. Filled by one thread, and read-only
+ * afterwards.
  */
 final class PackedPaths {
 

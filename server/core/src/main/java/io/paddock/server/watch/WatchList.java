@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * The data watches of all loops, for an operator who wants to see each. A path is some bytes of one array, and a watch is an int: the
- * lists and maps that it answers are views of these. Immutable.
+ * The data watches of all event loops, for an operator who lists them. All paths share one byte array, and each watch
+ * is an int. The returned lists and maps are views of these arrays. Immutable.
  */
 public final class WatchList {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The paths of the data registry of one table at one moment. Its loop only copies arrays; whoever wants to know spells the paths out.
- * Immutable.
+ * The paths in one table's data registry at one moment. The event loop only copies arrays, and the reader decodes the
+ * paths. Immutable.
  */
 public final class WatchedPaths {
 

@@ -1,8 +1,9 @@
 package io.paddock.server.watch;
 
 /**
- * The watchers of each path, kind by kind: an event walks over none that it does not concern, however many watch the same path in
- * another way. Paths and watchers are numbers. Owned by its {@link WatchTable}.
+ * The watchers of each path, stored separately for each watch kind. So an event visits only the watchers that it
+ * triggers, however many watches of other kinds the path has. Paths and watchers are identified by numbers. Owned by
+ * its {@link WatchTable}.
  */
 final class WatchersByPath {
 

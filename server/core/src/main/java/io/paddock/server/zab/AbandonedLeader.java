@@ -7,11 +7,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tells a voter that is joining a leader when the others have given that leader up (hazard H17). The voter would otherwise wait for
- * {@code initLimit}, while the others need it for a quorum.
+ * Detects, for a voter that is joining a leader, that the other voters have abandoned that leader (hazard H17). The
+ * voter would otherwise wait for {@code initLimit}, while the others need it for a quorum.
  *
- * <p>Silence alone proves nothing, because a leader may be slow. But a looking voter follows a live leader at once. So other voters must keep
- * looking during the silence, and the rest must be no quorum. Owned by the replica thread.
+ * <p>A timeout alone proves nothing, because a leader may be slow. But a looking voter follows a live leader at once.
+ * So other voters must keep looking while the leader does not respond, and the remaining voters must not form a quorum.
+ * Owned by the replica thread.
  */
 final class AbandonedLeader {
 

@@ -4,7 +4,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.EnsembleEffects;
 
-/** Puts a committed membership change into force on a learner. */
+/** Activates a committed membership change on a learner. */
 final class Activation {
 
     private Activation() {}

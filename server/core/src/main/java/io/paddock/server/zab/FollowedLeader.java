@@ -19,8 +19,9 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * The leader of a learner in sync, with a vote or without: how long it has been silent, what it is told of sessions, and what it
- * answers to clients. An observer may know it only by way of an {@link ObserverMaster}.
+ * The state that a synchronized follower or observer keeps about its leader. It tracks the leader timeout, reports
+ * active sessions to the leader, and passes on the leader's responses for clients. An observer may reach the leader
+ * only indirectly, through an {@link ObserverMaster}.
  *
  * <p>Owned by the replica thread.
  */

@@ -31,11 +31,12 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Set;
 
 /**
- * The role of an established leader (specification, quorum protocol 10.1). It passes each event to its parts, and returns the next role.
+ * The role of an established leader (specification, quorum protocol 10.1). It passes each event to its parts, and
+ * returns the next role.
  *
- * <p>{@link Broadcast} proposes and commits. {@link Learners} brings late learners up to date. {@link StepDownChecks} and {@link EpochRollover}
- * say when the role ends. The leader sends PINGs much more often than the protocol demands, so that Paddock's learners notice its silence early
- * ({@link LeaderSilence}).
+ * <p>{@link Broadcast} proposes and commits. {@link Learners} brings late learners up to date. {@link StepDownChecks}
+ * and {@link EpochRollover} say when the role ends. The leader sends PINGs much more often than the protocol demands,
+ * so that Paddock's learners detect its failure early ({@link LeaderSilence}).
  *
  * <p>Owned by the replica thread.
  */

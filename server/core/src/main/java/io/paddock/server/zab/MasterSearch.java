@@ -5,8 +5,9 @@ import io.paddock.server.zab.learner.Master;
 import java.util.List;
 
 /**
- * Where a learner tries next. An observer goes round the followers, beginning with one that follows from its own number, so that
- * observers spread evenly. If none takes it, it tries the leader: the followers may be of a release without observer masters.
+ * Chooses the server to which a learner connects next. An observer tries the followers in round-robin order. Its server
+ * id selects the first follower, so that observers spread evenly. If no follower accepts the observer, it tries the
+ * leader, because the followers may run a release without observer masters.
  *
  * <p>Owned by the replica thread.
  */

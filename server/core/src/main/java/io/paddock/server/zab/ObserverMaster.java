@@ -16,13 +16,16 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
 /**
- * A follower's side of the observers that have come to it instead of the leader (specification, quorum protocol 14). To them it looks
- * like an established leader, and it decides nothing:
+ * Serves the observers that connect to this follower instead of the leader (specification, quorum protocol 14). The
+ * follower looks like an established leader to them, but makes no decisions:
  *
  * <ol>
- *   <li>It passes on only what its leader has committed, in that order, and with the leader's answers in their places between.
- *   <li>It may be behind an observer that comes from another master. That one waits until it is not: nobody is set back.
- *   <li>Its observers go when it loses its leader, as they would otherwise serve a tree that nobody keeps up to date.
+ *   <li>It forwards only the transactions that its leader has committed, in commit order. The leader's responses keep
+ *       their positions between those transactions.
+ *   <li>It may lag behind an observer that comes from another master. That observer waits until this follower has
+ *       caught up, so no observer is rolled back.
+ *   <li>It disconnects its observers when it loses its leader. They would otherwise serve a tree that gets no more
+ *       updates.
  * </ol>
  *
  * <p>Owned by the replica thread.

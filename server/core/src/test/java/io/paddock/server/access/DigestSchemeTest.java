@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logins that are not all ASCII. The hashes are those of Apache's server, started under these charsets. */
+/** Credentials with non-ASCII characters. The expected hashes come from ZooKeeper, started with these charsets. */
 class DigestSchemeTest {
 
     private static final List<Charset> CHARSETS = List.of(UTF_8, US_ASCII, ISO_8859_1, Charset.forName("windows-1252"));

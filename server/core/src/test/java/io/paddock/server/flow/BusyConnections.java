@@ -1,6 +1,6 @@
 package io.paddock.server.flow;
 
-/** Stands for many connections that have frames left over for the next iteration. */
+/** Simulates many connections that have frames left over for the next iteration. */
 public final class BusyConnections {
 
     private BusyConnections() {}

@@ -1,6 +1,6 @@
 package io.paddock.server.flow;
 
-/** Stands for slow clients on other event loops, whose queued output fills an {@link OutboundLimit}. */
+/** Simulates slow clients on other event loops, whose queued output fills an {@link OutboundLimit}. */
 public final class OutboundPressure {
 
     private static final long TOTAL_BYTES = 1L << 30;

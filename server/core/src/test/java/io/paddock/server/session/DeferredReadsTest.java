@@ -39,7 +39,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Writes that pass the reads before them. */
+/** Writes that overtake earlier reads. */
 class DeferredReadsTest {
 
     private static final int LONG_BYTES = 100_000;

@@ -61,7 +61,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
-/** Every operation has all that an operation needs. A new one needs a sample here, which the compiler asks for. */
+/**
+ * Checks that every operation is fully supported. A new operation needs a sample here, or this class does not compile.
+ */
 class EveryOperationTest {
 
     private static final Path THERE = Path.of("/there");

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Many clients with many watches each, which come and go at once. */
+/** Many clients, each with many watches, connect and disconnect at the same time. */
 class FleetTest {
     private static final int PATHS = 3_000;
     private static final int CLIENTS = 2 * WorkBudget.BURST_HOLDS * WorkBudget.HOLD_STEPS / PATHS + 20;

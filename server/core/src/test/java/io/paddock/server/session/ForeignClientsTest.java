@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Ways of client libraries that were written against Apache's server, and by other people than its own. */
+/** The behaviour of third-party client libraries that were written for ZooKeeper. */
 class ForeignClientsTest {
 
     private final ShardBench bench = new ShardBench();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the replica may do in the middle of a burst. */
+/** Races between the replica and an event loop that is in the middle of a burst. */
 class GateRacesTest {
 
     private final ShardBench bench = new ShardBench();

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Logins by SASL as a session sees them: client protocol, sections 3.4, 7.1 and 7.7. What they say is for others. */
+/**
+ * SASL authentication from a session's point of view (client protocol, sections 3.4, 7.1 and 7.7). Other tests cover
+ * the content of the tokens.
+ */
 class LoginStepsTest {
 
     private static final AuthId BOB = new AuthId("sasl", "bob");

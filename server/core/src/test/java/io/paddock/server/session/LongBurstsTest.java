@@ -27,7 +27,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Work that is too much for one burst: the shard leaves the rest, lets its loop go on, and asks to be called again. */
+/**
+ * Work that exceeds one burst: the shard postpones the rest, returns to its event loop, and asks to be called again.
+ */
 class LongBurstsTest {
 
     /** Few events of this path fill a flush. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Replies of hundreds of kilobytes: the arrays that they take, and how long they keep the gate. */
+/** Responses of hundreds of kilobytes: the arrays that they allocate, and how long they hold the tree lock. */
 class LongRepliesTest {
 
     private final RecordedLimits heard = new RecordedLimits();

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients of two loops send writes, reads and watches without waiting, while replica, disk and loops take their steps at random. All that each is
- * sent must be what a server would send that does one thing at a time, in the order of the zxids.
+ * Clients of two event loops pipeline writes, reads and watches, while the replica, the disk and the loops take steps
+ * in random order. Each client must receive what a sequential server would send, in zxid order.
  */
 class PipelineModelTest {
 

@@ -14,7 +14,7 @@ import io.paddock.server.replica.stream.Applied;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which shards have to look at a link of the stream at once. */
+/** Which shards must be woken for a new batch in the stream. */
 class WakingTest {
 
     private final ShardBench bench = new ShardBench();

@@ -10,7 +10,7 @@ import io.paddock.common.wire.WireOutput;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lists can be most of what a tree takes, and whoever plans with its size has to know. */
+/** ACLs can take most of a tree's heap, so the tree's size estimates must include them. */
 class AclMemoryTest {
 
     private static final int ZNODES = 100;

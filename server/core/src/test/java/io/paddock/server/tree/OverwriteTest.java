@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** New data of the same length goes into the array of the old, unless an image has that. */
+/** New data of the same length overwrites the old array, unless an image still refers to that array. */
 class OverwriteTest {
     private record Open(TreeCapture capture, Map<Path, Images.Image> seen) {}
 

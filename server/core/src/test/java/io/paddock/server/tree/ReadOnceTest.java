@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a capture keeps in the heap while the tree is written anew. */
+/** The heap that a capture retains while the tree's data is overwritten. */
 class ReadOnceTest {
 
     private static final int ZNODES = 100;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The watches of several tables as operators see them. A watcher is its session. */
+/** The watches of several tables as operators see them. A watcher is identified by its session id. */
 class WatchListTest {
 
     private final List<WatchTable<Long>> tables = List.of(new WatchTable<>(1), new WatchTable<>(2));

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that this process may read and not write is replaced by a copy that it may. Such files are left by a server that ran as another user.
- * Apache's server needs only the directory to be writable, since it does not write an old log again ({@code LogRepair}).
+ * Replaces a file that this process can read but not write with a writable copy. A server that ran as another user
+ * leaves such files. ZooKeeper needs only a writable directory, because it does not rewrite an old log as
+ * {@code LogRepair} does.
  */
 final class OwnCopy {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a file system does not offer is lived with; what it fails to do is not. */
+/** The server tolerates an operation that the file system does not support, but not an operation that fails. */
 class FileSystemLimitsTest {
 
     @TempDir

@@ -4,9 +4,10 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 
 /**
- * A client that has come back to its session. It is told so when its server shows everything that was decided for it before: of a write
- * whose answer was lost with the old connection the first read shows the effect, or there never is one. Locks depend on that:
- * they look whether they have made their node already.
+ * A client's request to resume its session after a reconnect. The server responds once its tree shows all earlier
+ * writes of that session. So if a write's response was lost with the old connection, either the first read shows the
+ * write, or the write never takes effect. Lock recipes depend on this when they check whether they have already created
+ * their znode.
  *
  * <p>Owned by the replica thread.
  */

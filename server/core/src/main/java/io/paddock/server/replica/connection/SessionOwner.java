@@ -1,8 +1,8 @@
 package io.paddock.server.replica.connection;
 
-/** By whom a session is held: a connection to this server, or one of its learners. */
+/** The owner of a session: a client connection to this server, or one of this server's learners. */
 public sealed interface SessionOwner permits ClientConnection, SessionOwner.AtLearner {
 
-    /** A connection to another server, which follows this one over that link. */
+    /** A client connection to a learner. {@code link} identifies the learner's connection to this server. */
     record AtLearner(long link) implements SessionOwner {}
 }

@@ -1,6 +1,6 @@
 package io.paddock.server.replica.context;
 
-/** Who knows of a new session (server semantics, section 6.7). */
+/** Which servers know a new session (server semantics, section 6.7). */
 public enum SessionScope {
     /** All servers. */
     GLOBAL,

@@ -12,7 +12,7 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.Configuration;
 import java.nio.charset.StandardCharsets;
 
-/** What a leader says to a change of the members (client protocol, section 3.8, reconfig). */
+/** Accepts or refuses reconfig requests on the leader (client protocol, section 3.8, reconfig). */
 record EnsembleChanges(Leading leading, ReplicaListener listener) implements MemberChanges {
 
     private static final long ANY_VERSION = -1;

@@ -7,7 +7,10 @@ import io.paddock.server.replica.sessions.SessionIds;
 import io.paddock.server.replica.sessions.SessionTable;
 import io.paddock.server.txn.KnownSessions;
 
-/** The sessions that may make requests: those of the table, and with local sessions those that only their own servers know. */
+/**
+ * The sessions whose requests a leader accepts: the global sessions in its table and, if enabled, the local sessions of
+ * all servers.
+ */
 record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOptions options) implements KnownSessions {
 
     @Override

@@ -24,8 +24,8 @@ import java.util.Set;
 public final class Attachments {
 
     /**
-     * @param activeMs when the client was active, by the clock of sessions
-     * @param reportedMs when the role was told, by the clock of servers
+     * @param activeMs when the client was active, by the session clock
+     * @param reportedMs when the activity was reported to the role, by the server clock
      */
     private record Activity(Attachment attachment, long activeMs, long reportedMs) {}
 

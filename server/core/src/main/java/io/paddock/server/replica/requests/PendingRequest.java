@@ -16,7 +16,10 @@ import io.paddock.server.txn.TxnShape;
 import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 
-/** A write, a sync or a session creation of this server's clients that has no answer yet. Compared by identity. Owned by the replica thread. */
+/**
+ * A write, a sync or a session creation of this server's clients that has no response yet. Compared by identity. Owned
+ * by the replica thread.
+ */
 public final class PendingRequest implements WriteRequest.Origin {
 
     private final long number;

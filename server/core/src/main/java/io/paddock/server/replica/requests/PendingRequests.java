@@ -23,10 +23,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The requests of this server's clients, from their submission to their answer, in every role and between two roles.
+ * The requests of this server's clients, from their submission to their response, in every role and between two roles.
  *
- * <p>A leader proposes the writes of one server in the order in which they were sent. So a committed transaction is either the result of the oldest
- * pending write, or of none. That also holds in the history of a later leader, where the surviving writes are a prefix of those sent.
+ * <p>A leader proposes the writes of one server in the order in which they were sent. So a committed transaction is
+ * either the result of the oldest pending write, or of none. That also holds in the history of a later leader, where
+ * the surviving writes are a prefix of those sent.
  *
  * <p>Owned by the replica thread.
  */

@@ -23,8 +23,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Sessions that only this server knows (server semantics, section 6.7): no transaction opens or ends them, so they cost nobody
- * else anything, and a client that comes to another server has to begin anew. They outlive a change of this server's role.
+ * Sessions that only this server knows (server semantics, section 6.7). No transaction opens or closes them, so they
+ * cost the other servers nothing. A client that connects to another server needs a new session. Local sessions survive
+ * a change of this server's role.
  *
  * <p>Owned by the replica thread.
  */

@@ -1,6 +1,9 @@
 package io.paddock.server.replica.sessions;
 
-/** Tells by the time between two ticks whether the process has stood still: nobody could be heard then. Owned by the replica thread. */
+/**
+ * Detects a pause of this process from the time between two ticks. The server cannot receive heartbeats during a pause.
+ * Owned by the replica thread.
+ */
 public final class PauseDetector {
 
     private final int tickMs;

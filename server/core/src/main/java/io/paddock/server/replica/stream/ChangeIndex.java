@@ -6,8 +6,9 @@ import java.util.BitSet;
 import java.util.Collection;
 
 /**
- * Finds the changes of one {@link ChangePage} that lasting watches may concern. A watch has a key, a hash of its path and its kind, and a change is entered
- * under the keys of all watches that it would fire. The hash needs no secret: paths that are chosen to collide only have the whole page read. Immutable.
+ * Finds the changes in one {@link ChangePage} that may trigger given persistent watches. A watch's key is a hash of its
+ * path and its kind. Each change is indexed under the keys of all watches that it would trigger. The hash needs no
+ * secret, because deliberate collisions only make the server read the whole page. Immutable.
  */
 final class ChangeIndex {
 
@@ -86,7 +87,7 @@ final class ChangeIndex {
         return key >>> (Integer.SIZE - FILTER_BITS);
     }
 
-    /** Takes the changes of a page in their order. Owned by the thread that made it. */
+    /** Receives the changes of a page in order. Owned by the thread that created it. */
     static final class Builder {
         private int[] entries = new int[CHANGES_MAX];
         private int size;

@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Some of the {@link RecentChanges}, packed: each is zxid int64, type int32, path, and the places of its two lists int32.
+ * One page of {@link RecentChanges}, encoded as bytes. Each change consists of its zxid (int64), its type (int32), its
+ * path, and the indexes of the znode's ACL and the parent's ACL (int32 each).
  *
- * <p>Changed and read behind the gate.
+ * <p>Guarded by the tree lock.
  */
 final class ChangePage {
 

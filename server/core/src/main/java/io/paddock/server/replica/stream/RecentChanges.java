@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The last changes of the tree, for clients that were away for a moment and want to know what their watches have missed. The oldest
- * give way to new ones, a page at a time. Pages hold them packed: as objects they would be most of what each garbage collection copies.
+ * The latest changes of the tree, from which a client that reconnects gets the watch events that it has missed. The
+ * oldest changes are evicted one page at a time. Pages store the changes as bytes, because as objects they would be
+ * most of what each garbage collection copies.
  *
- * <p>Changed and read behind the gate.
+ * <p>Guarded by the tree lock.
  */
 public final class RecentChanges {
     /** A minute at 500 changes a second. */

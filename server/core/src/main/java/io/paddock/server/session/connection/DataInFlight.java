@@ -11,10 +11,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How much data the writes that a connection has in flight may leave in a znode. Long data is known by its path, or as being under some sequential name. Of
- * shorter data only the longest is known, which costs the many writes of a kilobyte no look-up.
+ * An upper bound on the data that a connection's writes in flight may store in a znode. Large values are tracked by
+ * path, and those of sequential creates as one group. For smaller values only the maximum size is tracked, so the
+ * frequent writes of about 1 KB need no lookup.
  *
- * <p>Owned by the event loop of the connection.
+ * <p>Owned by the connection's event loop.
  */
 final class DataInFlight {
 
@@ -26,7 +27,7 @@ final class DataInFlight {
     /** Of ten characters: the first may be a sign. */
     private static final int SEQUENCE_DIGITS = 9;
 
-    /** The longest of some values, or of those that were with them. */
+    /** The maximum size in a group of values. The maximum does not fall until the group is empty. */
     private static final class Longest {
         int count;
         int bytes;

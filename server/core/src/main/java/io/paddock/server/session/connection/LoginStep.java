@@ -5,11 +5,11 @@ import io.paddock.common.ErrorCode;
 import java.util.List;
 
 /**
- * What came of one step of a login by SASL (client protocol, section 7.7).
+ * The result of one step of SASL authentication (client protocol, section 7.7).
  *
- * @param err the connection ends behind anything but OK
- * @param token for the client, may be null
- * @param identities of the connection from now on
+ * @param err any code other than OK closes the connection after the response
+ * @param token the token for the client; may be null
+ * @param identities the connection's identities after this step
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
 public record LoginStep(ErrorCode err, byte[] token, List<AuthId> identities) {

@@ -1,6 +1,9 @@
 package io.paddock.server.session.connection;
 
-/** Told what happens to the connections of sessions, never about single requests. Called by the shard's event loop; must not block. */
+/**
+ * Receives events about the connections of sessions, never about single requests. Called by the shard's event loop;
+ * must not block.
+ */
 public interface SessionListener {
 
     SessionListener NONE = new SessionListener() {};

@@ -5,8 +5,9 @@ import io.paddock.server.watch.WatchTable;
 import java.util.ArrayDeque;
 
 /**
- * Connections that are gone, and whose many watches are still in the table. A fleet of clients leaves at once, and those that stay would wait for all of it:
- * so each turn of the loop removes a portion. Until then these watches count, and tell nobody.
+ * Removes the watches of closed connections in portions. If many clients with many watches disconnect at once, removing
+ * all their watches would delay the remaining clients. So each event-loop iteration removes one portion. Until its
+ * removal, a watch is still counted, but sends no event.
  *
  * <p>Owned by the event loop of its shard.
  */

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the lasting watches of a client have missed while it was away, told as it would have been. Of a path with a one-shot watch too
- * that has to be known: the client has told both by then.
+ * Replays the events that a client's persistent watches missed while the client was disconnected. It records the paths
+ * of those events, because the client also passes each event to a one-time watch on the same path.
  *
- * <p>For one request, behind the gate.
+ * <p>Used for one request, under the tree lock.
  */
 final class MissedEvents {
 

@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a client has missed while it was away, and was not allowed to know when it set its watches again. Some clients log in only behind that, and would
- * wait for ever on watches that are used up. They are told when they have.
+ * Events that a client missed while it was disconnected, and had no permission to read when it restored its watches.
+ * Some clients authenticate only after restoring their watches, and would wait forever on watches that have already
+ * fired. The server sends these events once the client has authenticated.
  *
- * <p>Of one connection, and owned by its event loop.
+ * <p>Belongs to one connection. Owned by that connection's event loop.
  */
 final class WithheldEvents {
 

@@ -37,7 +37,7 @@ import java.util.List;
 /** Writes the response to a request that is due, and records it in the statistics. Owned by the event loop. */
 public final class Responder {
 
-    /** What has become of a read. */
+    /** The outcome of an attempt to serve a read. */
     enum Result {
         RESPONDED,
         /** It would hold the tree lock for too long, and must be {@linkplain #capture captured}. */

@@ -4,8 +4,8 @@ import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayDeque;
 
 /**
- * How far this peer's disk is behind what the others have committed without it: all of that waits in the heap (hazard H47). It does not grow while
- * the quorum needs this peer.
+ * Tracks the transactions that the other servers have committed and that are not yet on this server's disk. All of them
+ * wait on the heap (hazard H47). The lag does not grow while the quorum needs this server.
  *
  * <p>Owned by the replica thread.
  */

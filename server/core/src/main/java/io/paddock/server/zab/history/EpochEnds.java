@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the last epochs of a history have ended, none left out. An epoch skips no number, so this names every transaction of these epochs, and
- * of the present one. A log cannot tell that: one that release 3.9 has written may lack the end of an epoch, or have more of it than was
- * ever committed (hazard H11).
+ * The last zxid of each recent epoch in a history, with no epoch omitted. The zxids of an epoch are consecutive, so
+ * these ends identify every transaction of those epochs and of the current epoch. The log cannot provide this
+ * information: a log written by ZooKeeper 3.9 may lack the end of an epoch, or contain transactions that were never
+ * committed (hazard H11).
  *
  * <p>Owned by its {@link RecentTxns}.
  */

@@ -1,6 +1,9 @@
 package io.paddock.server.zab.history;
 
-/** How far a recovery or a restore must raise the epoch, so that its zxids exceed those of servers that nobody can ask (decision 0023). */
+/**
+ * How far a recovery or a restore must raise the epoch, so that its zxids exceed those of unreachable servers (decision
+ * 0023).
+ */
 public final class EpochMargin {
 
     /** An epoch has 31 bits, and later elections need some of them. */

@@ -1,10 +1,12 @@
 package io.paddock.server.zab.history;
 
 /**
- * A bug in this server was about to damage its data. It is thrown with or without {@code -ea}, before anything is changed or written.
+ * A bug in this server was about to corrupt its data. It is thrown with or without {@code -ea}, before anything is
+ * changed or written.
  *
- * <p>It is an {@link Error}, so only the outermost loop of the replica thread catches it, and the process exits. Input must therefore never cause
- * one: the roles first refuse such a packet with a {@code ProtocolViolation}, which only closes the connection.
+ * <p>It is an {@link Error}, so only the outermost loop of the replica thread catches it, and the process exits. Input
+ * must therefore never cause one: the roles first refuse such a packet with a {@code ProtocolViolation}, which only
+ * closes the connection.
  */
 public final class InvariantViolation extends AssertionError {
 

@@ -5,7 +5,7 @@ import io.paddock.server.space.HeapRegions;
 import io.paddock.server.txn.TxnHeader;
 import java.nio.ByteBuffer;
 
-/** Estimates, from its payload, how many bytes of the heap a transaction takes while it waits. */
+/** Estimates the heap size of a queued transaction from its payload. */
 public final class TxnFootprint {
 
     /** What a learner keeps of a transaction besides its payload, about. */

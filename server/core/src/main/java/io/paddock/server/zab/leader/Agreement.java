@@ -14,11 +14,13 @@ import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Who has to agree to what a leader proposes, while the members change too (specification, quorum protocol 15).
+ * Decides which quorums must acknowledge a leader's proposals, including during a membership change (specification,
+ * quorum protocol 15).
  *
- * <p>What is proposed behind a change, and before it is in force, needs a quorum of those before and of those after it, even if that
- * quorum comes together only when the change is in force. So whatever the later members decide alone was proposed to servers that
- * had written down that they are the members. That is why a server whose vote is only proposed need not lead, however much it has
+ * <p>A transaction that is proposed after a change, but before the change is activated, needs a quorum of both the old
+ * and the new members. This holds even if the acknowledgements arrive after the activation. So every transaction that
+ * the new members commit on their own was proposed to servers that had persisted the new membership. A server that is a
+ * voter only in a proposed membership therefore never needs to lead, however recent its history is
  * ({@code Establishing}).
  *
  * <p>Owned by the replica thread.

@@ -1,8 +1,9 @@
 package io.paddock.server.zab.leader;
 
 /**
- * The last proposal of each session, or a later one of another: sessions share places, so nothing has to be forgotten and a proposal costs one
- * store. Who shares a place with a busy session only waits longer.
+ * An upper bound on the zxid of each session's last proposal. Sessions share the slots of a fixed table, so no entry
+ * needs to be removed, and a proposal costs one array store. A session that shares a slot with a busy session only
+ * waits longer.
  *
  * <p>Owned by the replica thread.
  */

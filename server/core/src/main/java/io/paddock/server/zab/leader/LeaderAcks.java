@@ -6,15 +6,19 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * The leader's own acknowledgements, for far followers that are a quorum with it, as each is among three (decision 0030). Such a follower commits what
- * it has on disk too, and saves the round trip of its ACK and the COMMIT.
+ * Sends the leader's own acknowledgements to each high-latency follower that forms a quorum with the leader, as any
+ * follower does among 3 voters (decision 0030). Such a follower commits an acknowledged transaction once it is on the
+ * follower's disk too. This saves the round trip of the ACK and the COMMIT.
  *
  * <ol>
- *   <li>That is the leader's own condition for a commit, found true at the other end of the link: two disks that are a quorum have the transaction,
- *       and neither server had promised a later epoch when it knew that of its own. Every later leader hears from one of them.
- *   <li>Nothing is said while the members change: then more have to agree, and the change has a commit of its own kind.
- *   <li>So a follower may answer before its leader has committed. A sync waits for all that was acknowledged here, and sees it all the same. And a
- *       voter that has lost its disk is given back all that was acknowledged here, not only what is committed.
+ *   <li>The follower applies the leader's own commit condition: two servers that form a quorum have the transaction on
+ *       disk, and neither had promised a later epoch when it learned that its own copy was durable. Every later
+ *       leader's quorum includes one of the two.
+ *   <li>The leader sends no acknowledgements during a membership change. More servers must agree then, and the change
+ *       has its own kind of commit.
+ *   <li>A follower may thus respond to a client before the leader has committed. A sync still sees that write, because
+ *       it waits for every transaction that the leader has acknowledged. Likewise, a voter that has lost its disk
+ *       receives all those transactions, not only the committed ones.
  * </ol>
  *
  * <p>Owned by the replica thread.

@@ -5,7 +5,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.ZabOptions;
 
 /**
- * Whether a leader's own disk is a reason to let another lead (hazards H32, H47).
+ * Decides whether a leader must step down because its own disk is stuck or too slow (hazards H32, H47).
  *
  * <p>Owned by the replica thread.
  */

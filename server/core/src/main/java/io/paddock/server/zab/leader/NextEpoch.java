@@ -11,16 +11,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * How an established leader of ours takes its learners into the next epoch when the numbers of this one are used up: over the links that
- * there are, with all clients connected, and the same promises as in {@code Establishing}, in the same order.
+ * Moves an established Paddock leader and its learners to the next epoch at a zxid rollover. The connections to
+ * learners and clients stay open. The servers make the same promises as in {@code Establishing}, in the same order.
  *
  * <ol>
- *   <li>Nothing is under way: all that was proposed is committed. The leader has promised the next epoch on its disk.
- *   <li>LEADERINFO asks the learners for their promise, which ACKEPOCH gives. None of them can be ahead: they have followed until now.
- *   <li>With a quorum of promises the leader writes the epoch down, and NEWLEADER tells the learners to do so. What they acknowledge is on
- *       disk behind all that they were sent.
- *   <li>With a quorum of those the epoch has begun. The others are waited for, but not for long: whoever has not come along by then begins
- *       anew, as any learner does.
+ *   <li>Nothing is in flight: all proposals are committed. The leader has persisted its promise of the next epoch.
+ *   <li>LEADERINFO asks the learners for their promises, which they give in ACKEPOCH. No learner can be ahead, because
+ *       all have followed this leader until now.
+ *   <li>With promises from a quorum, the leader persists the epoch, and sends NEWLEADER so that the learners do the
+ *       same. A learner acknowledges once the epoch is on its disk, after every transaction that it has received.
+ *   <li>With acknowledgements from a quorum, the epoch has begun. The leader waits briefly for the other learners. A
+ *       learner that is too late must reconnect and synchronize as usual.
  * </ol>
  *
  * <p>Owned by the replica thread.

@@ -1,8 +1,8 @@
 package io.paddock.server.zab.leader;
 
 /**
- * The PINGs that a learner was sent since it serves, and what they tell of its line. Answers come in order, so the numbers match. Owned by the replica
- * thread.
+ * Counts the PINGs sent to a learner since it began to serve, and estimates the latency of its connection. Responses
+ * arrive in order, so counting them matches each response to its PING. Owned by the replica thread.
  */
 public final class Pings {
 

@@ -6,12 +6,13 @@ import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.ZabOptions;
 
 /**
- * Whether a leader has not heard its quorum for so long that its clients must be sent away (hazard H26).
+ * Decides when a leader without heartbeats from a quorum must disconnect its clients (hazard H26).
  *
- * <p>Followers leave a leader of ours long before the sync limit ({@code LeaderSilence}), and the one that they elect ends each session a timeout later.
- * A leader that is cut off would go on answering PINGs until then, and its client would hold a lock that somebody else has too. So it gives up when the
- * followers' limit and half of the shortest timeout have passed: the other half is for the client to get to another server. With long timeouts the sync
- * limit comes first. Followers of Apache stay until then, and so count as heard.
+ * <p>Followers leave a Paddock leader long before {@code syncLimit} ({@code LeaderSilence}), and their new leader
+ * expires each session one session timeout later. A partitioned leader would keep responding to pings meanwhile, so two
+ * clients could hold the same lock. The leader therefore steps down after the followers' timeout plus half of the
+ * shortest session timeout. The client has the other half to reconnect to another server. With long session timeouts,
+ * {@code syncLimit} expires first. ZooKeeper followers stay until {@code syncLimit}, so they count as responsive.
  *
  * <p>Owned by the replica thread.
  */

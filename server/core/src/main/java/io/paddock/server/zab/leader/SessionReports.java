@@ -9,11 +9,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The unconfirmed answers to PINGs on one link. Each answer reports the active sessions. Both ends count the answers, so a leader
- * confirms them by their number, and the two clocks are never compared.
+ * The unconfirmed responses to PINGs on one connection. Each response reports the active sessions. Both ends count the
+ * responses, so a leader confirms them by their number, and the two clocks are never compared.
  *
- * <p>A report is <em>confirmed</em> if the leader received it and still had a quorum afterwards. No leader can then expire a reported session
- * within its timeout, unless the expiry is already proposed ({@link ReportConfirmation#expiring}). Owned by the replica thread.
+ * <p>A report is <em>confirmed</em> if the leader received it and still had a quorum afterwards. No leader can then
+ * expire a reported session within its timeout, unless the expiry is already proposed
+ * ({@link ReportConfirmation#expiring}). Owned by the replica thread.
  */
 public final class SessionReports {
 

@@ -10,7 +10,8 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * A learner on its way into the next epoch, with the leader that it has ({@code NextEpoch}). Owned by the replica thread.
+ * A learner's side of the move to the next epoch under the same leader ({@code NextEpoch}). Owned by the replica
+ * thread.
  */
 public final class EpochAhead {
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sessions that were heard, or opened anywhere, since the leader's last PING: the answer to the next one tells of them. They
- * belong to one stay with a leader.
+ * The sessions that were active, or were opened on any server, since the leader's last PING. The response to the next
+ * PING reports them. An instance belongs to one connection to a leader.
  *
  * <p>Owned by the replica thread.
  */

@@ -1,9 +1,9 @@
 package io.paddock.server.zab.learner;
 
 /**
- * The peer that a learner gets its transactions from: the leader, or a follower that is an {@code ObserverMaster}.
+ * The server that a learner gets its transactions from: the leader, or a follower that is an {@code ObserverMaster}.
  *
- * @param leader who leads, as the election has it
+ * @param leader the id of the elected leader
  */
 public record Master(long sid, long leader) {
 

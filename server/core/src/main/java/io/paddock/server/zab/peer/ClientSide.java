@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.SortedSet;
 
 /**
- * The clients' side of a peer that leads or follows: it is told what their requests come to. Begins with the role, and ends
- * with it.
+ * The interface through which a leading or following role passes client requests and their results to the server. An
+ * instance lives as long as the role.
  */
 public interface ClientSide {
 

@@ -4,10 +4,11 @@ import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
 
 /**
- * What a learner lacks whose history is a prefix of ours, and ends before what is kept in memory. All of it is committed. Immutable.
+ * The transactions that a learner is missing, when its history is a prefix of this server's history and ends before the
+ * transactions that are kept in memory. All of them are committed. Immutable.
  *
- * @param logged its beginning, which this peer has had on disk; at least one span, the oldest first
- * @param newer the rest, which follows the last span
+ * @param logged the older transactions, which this server has written to disk; at least one span, oldest first
+ * @param newer the remaining transactions, which follow the last span
  */
 public record Lack(List<Span> logged, List<Proposal> newer) {
 

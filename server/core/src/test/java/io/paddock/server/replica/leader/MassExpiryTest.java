@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** More sessions are due than one step should end. */
+/** More sessions are due to expire than one step should close. */
 class MassExpiryTest {
 
     private static final int TIMEOUT_MS = 4_000;

@@ -19,7 +19,7 @@ import io.paddock.server.tree.Tree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Sessions that one server knows: server semantics, section 6.7. */
+/** Local sessions (server semantics, section 6.7). */
 class LocalSessionsTest {
 
     private final ClientConnection connection = new ClientConnection() {};

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An estimate that is far too high sends healthy members away. */
+/** An estimate that is far too high would disconnect healthy servers. */
 class TxnFootprintTest {
 
     @Test

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The followers commit all that their leader's disk leaves room for. {@code syncLimit} is ten steps, unless a test says otherwise. */
+/**
+ * The followers commit as much as the limit on the leader's disk backlog allows. {@code syncLimit} is ten steps, unless
+ * a test says otherwise.
+ */
 class LeaderDiskTest {
 
     private static final long STEP_MS = 100;

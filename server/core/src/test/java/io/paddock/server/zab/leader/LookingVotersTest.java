@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Five voters, 6 observes. */
+/** Servers 1 to 5 are voters, and server 6 is an observer. */
 class LookingVotersTest {
 
     private static final long LATE = 1_001;

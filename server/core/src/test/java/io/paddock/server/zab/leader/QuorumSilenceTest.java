@@ -18,7 +18,7 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import org.junit.jupiter.api.Test;
 
-/** When server 1 gives up leading, with a session of 4 s and a sync limit of 10 s. */
+/** When server 1 steps down as leader, with a session timeout of 4 s and a sync limit of 10 s. */
 class QuorumSilenceTest {
 
     private static final long STEP_MS = 100;

@@ -9,8 +9,8 @@ import io.paddock.server.txn.TxnHeader;
 import java.util.Arrays;
 
 /**
- * A change as it lies in a log, before it is decoded. A scan reuses one instance, so that it makes no garbage in a running server. Owned by the
- * searching thread.
+ * A change as it is stored in a log, before it is decoded. A scan reuses one instance, so that it creates no garbage in
+ * a running server. Owned by the searching thread.
  */
 final class LoggedChange {
 

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 
-/** Keeps the places of the last changes that match a query, during a scan from old to new. Owned by the searching thread. */
+/**
+ * Keeps the positions of the last changes that match a query, during a scan from old to new. Owned by the searching
+ * thread.
+ */
 final class NewestMatches implements ChangeVisitor {
 
     /** An estimate of an entry of {@link #owners}, without the bytes of its path. */

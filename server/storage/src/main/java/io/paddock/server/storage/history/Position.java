@@ -3,7 +3,7 @@ package io.paddock.server.storage.history;
 import io.paddock.common.Zxid;
 
 /**
- * The place of a change in the history.
+ * The position of a change in the history.
  *
  * @param index counts the changes within a multi, or the ephemerals of a closed session
  */

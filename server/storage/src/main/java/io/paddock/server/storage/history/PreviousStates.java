@@ -56,7 +56,7 @@ final class PreviousStates {
         }
     }
 
-    /** One change's question. */
+    /** The lookup for one change. */
     private static final class Lookup {
         final ZnodeChange change;
         final Part part;

@@ -25,14 +25,17 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The transaction logs of a source, which can be scanned in any order. Recovery refuses a history with a hole; this class notes the hole and goes on.
+ * The transaction logs of a source, which can be scanned in any order. Recovery refuses a history with a gap; this
+ * class records the gap and continues.
  *
  * <ol>
  *   <li>A log counts up to the first transaction of the next log. So a transaction that two logs hold is seen once.
- *   <li>Nothing after the source's committed zxid counts. A leader truncates only uncommitted records, so what counts never changes.
- *   <li>A purge deletes the oldest logs. A log that has vanished therefore ends the visible history. An open log stays readable.
- *   <li>The last transactions of an epoch may never have been committed. They were if a later epoch follows them without a gap, because a leader
- *       proposes only after a quorum has its history.
+ *   <li>Nothing after the source's committed zxid counts. A leader truncates only uncommitted records, so what counts
+ *       never changes.
+ *   <li>A purge deletes the oldest logs. A log that has vanished therefore ends the visible history. An open log stays
+ *       readable.
+ *   <li>The last transactions of an epoch may never have been committed. They were if a later epoch follows them
+ *       without a gap, because a leader proposes only after a quorum has its history.
  * </ol>
  *
  * <p>Owned by the searching thread.

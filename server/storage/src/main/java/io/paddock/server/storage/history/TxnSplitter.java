@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the changes of znodes in an encoded transaction, and decodes no more than the place of each path (storage, section 4.2). Owned by the
- * searching thread.
+ * Finds the changes of znodes in an encoded transaction, and decodes no more than the position of each path (storage,
+ * section 4.2). Owned by the searching thread.
  */
 final class TxnSplitter {
 

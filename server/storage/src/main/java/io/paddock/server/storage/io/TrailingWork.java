@@ -6,17 +6,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Keeps the disk busy behind a thread that goes through a long file, so that little is left to wait for at the end. One step runs at a
- * time, on a thread {@code paddock-disk} that ends with it; a short file sees none. After a step has failed no other is taken: a second
- * force would prove nothing (hazard H41).
+ * Runs disk work in the background on the part of a large file that a thread has already passed, so that little work
+ * remains at the end. One step runs at a time, on a {@code paddock-disk} thread that exits after the step. A small file
+ * needs no step. No step runs after a failed step, because a second fsync could report success for lost data (hazard
+ * H41).
  *
- * <p>Owned by the thread that goes through the file.
+ * <p>Owned by the thread that reads or writes the file.
  */
 public final class TrailingWork implements AutoCloseable {
 
     static final int STRIDE_BYTES = 4 << 20;
 
-    /** What is to be done to a range of the file. */
+    /** The work for one range of the file. */
     @FunctionalInterface
     public interface Step {
         void run(long from, long to) throws IOException;

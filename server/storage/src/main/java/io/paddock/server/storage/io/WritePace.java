@@ -1,6 +1,6 @@
 package io.paddock.server.storage.io;
 
-/** How a long file goes to the disk: in pieces, each of which is forced. Called by the thread that writes. */
+/** Paces the writing of a large file, which is written and fsynced in pieces. Called by the writing thread. */
 @FunctionalInterface
 public interface WritePace {
     int PIECE_BYTES_MAX = 16 << 20;

@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * One log file for people who look at it: under any name, with the records that a server would refuse. It reads no
- * other log, so it says what is wrong and not what that means for a history, which is {@link TxnLogReader}'s.
+ * Reads one log file for the inspection tools. It accepts any file name, and also returns the records that a server
+ * would reject. It reads no other log, so it only reports what is wrong in this file. {@link TxnLogReader} decides what
+ * that means for the history.
  *
  * <p>Used by one thread.
  */
@@ -17,7 +18,7 @@ public final class InspectedLog implements Closeable {
     /** Longer records than servers write are believed only if they are whole. */
     private static final long RECORD_BYTES_MAX = 2_097_150;
 
-    /** What is wrong with a record whose bytes are all there. */
+    /** The defect of a record that is not truncated. */
     public enum Flaw {
         NONE,
         /** The content has another checksum than the one in front of it. */
@@ -29,12 +30,12 @@ public final class InspectedLog implements Closeable {
     }
 
     /**
-     * Where a file cannot be read on, or not as it should.
+     * A position at which the file is corrupt or cannot be read further.
      *
-     * @param detail what was found there
-     * @param lastGoodZxid of the record before it, -1 if there is none
-     * @param behind the first sound record behind it, or null
-     * @param torn as a crash leaves the end of a log: a server cuts it off
+     * @param detail what was found at that position
+     * @param lastGoodZxid the zxid of the preceding record, or -1 if there is none
+     * @param behind the first valid record after that position, or null
+     * @param torn whether this is an incomplete tail as a crash leaves it, which a server truncates
      */
     public record Finding(long offset, String detail, long lastGoodZxid, Behind behind, boolean torn) {}
 

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.zip.Adler32;
 
 /**
- * A log file made of the records of others. It has its name only when it is whole and on disk: until then no server, and no
- * person, takes it for a log. Used by one thread.
+ * Writes a log file from the records of other logs. The file gets its final name only when it is complete and fsynced,
+ * so neither a server nor an operator can mistake a partial copy for a log. Used by one thread.
  */
 public final class LogCopy implements Closeable {
 

@@ -17,7 +17,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** A snapshot that somebody gives to a running server: no log stands behind it, and its name says nothing. */
+/**
+ * Reads and installs a snapshot that an operator supplies to a running server. No log accompanies the snapshot, and its
+ * file name is ignored.
+ */
 public final class GivenSnapshot {
 
     /** Begins the names of folders with what was there before. */

@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Puts an earlier state in the place of all that a server holds, so that nobody can go on with what was there.
+ * Replaces all of a server's data with an earlier state, so that the old history cannot be continued.
  *
  * <ol>
- *   <li>The state becomes a snapshot at the beginning of an epoch that no server has reached. So it wins each election
- *       against a member that still has the former history, and that member gets the state from the leader. Clients have
- *       seen no later zxid, so none is refused.
- *   <li>Members of an ensemble are restored one by one and do not know of each other. They meet in the same epoch because
- *       it is a round number, and because a repeated restore keeps its epoch. A member with a higher epoch than the others
- *       could not join them, and would erase their writes when it wins an election.
- *   <li>From the moment in which the snapshot has its name a server starts from it; all else is cleared away after that.
- *       So a crash in between leaves the former state or the new one.
+ *   <li>The state becomes a snapshot at the start of an epoch that no server has reached. So a restored server wins
+ *       every election against a server with the old history, which then gets the state from the leader. No client has
+ *       seen a later zxid, so no client is refused.
+ *   <li>The servers of an ensemble are restored one by one, without coordination. They choose the same epoch because it
+ *       is a round number, and because a repeated restore keeps its epoch. A server with a higher epoch than the others
+ *       could not join them, and would erase their writes if it won an election.
+ *   <li>Once the snapshot has its final name, a server starts from that snapshot. The other files are moved aside
+ *       afterwards. So a crash leaves either the old state or the new state.
  * </ol>
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.

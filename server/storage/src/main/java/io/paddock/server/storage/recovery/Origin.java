@@ -12,15 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether all data in a directory come from this kind of server. Other servers keep every file until they are told
- * otherwise, and backups count on it: what they have begun or gone on with is not thinned out unasked.
+ * Records whether Paddock wrote all the data in a directory. ZooKeeper keeps every file by default, and backups rely on
+ * that. So Paddock does not purge by default in a directory to which ZooKeeper has written.
  *
- * <p>The answer stands in the lock file, which goes wherever the directory goes, and no other server touches it. It names
- * the log that we have begun last, before there is one of that name; it is the newest, also after an older state was restored.
- * So a newer log proves that another server was here meanwhile.
+ * <p>The record is in the lock file, which moves with the directory and which ZooKeeper never touches. It names the log
+ * that Paddock started last, and is written before that log is created. That log is the newest, even after an older
+ * state was restored. So a newer log proves that another product has used the directory since.
  *
- * @param ours false once another server has written here; that stays so as long as there are data
- * @param lastLog zxid in the name of the log that we have begun last; 0 if there is none
+ * @param ours false once another product has written here, for as long as the directory holds data
+ * @param lastLog the zxid in the name of the log that Paddock started last; 0 if there is none
  */
 record Origin(boolean ours, long lastLog) {
 

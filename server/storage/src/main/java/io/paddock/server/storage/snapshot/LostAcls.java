@@ -1,6 +1,9 @@
 package io.paddock.server.storage.snapshot;
 
-/** What a reader does about a znode whose list is not in the table of its snapshot, and will not come with a later transaction either. */
+/**
+ * Decides how a reader treats a znode whose ACL is missing from the snapshot's ACL table, and cannot come from a later
+ * transaction.
+ */
 @FunctionalInterface
 public interface LostAcls {
 

@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Recognises copies whose new name is a number, as in {@code snapshot.20261221}: for the name alone that is a state far ahead of
- * all others, and a server that believed it would go back to the day of the copy. What a file holds tells it from the name that
- * a server would have given.
+ * Detects a snapshot copy whose new name ends in a number, such as {@code snapshot.20261221}. By its name, such a file
+ * is far newer than all other snapshots, so a server that trusted the name would roll back to the day of the copy. This
+ * class compares the zxid in the name with the file's content.
  */
 public final class RenamedCopy {
 

@@ -5,7 +5,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Makes what {@link SnappyUnpacker} reads, of blocks up to {@link SnappyFraming#BLOCK_BYTES}. Used by one thread. */
+/**
+ * Compresses blocks of up to {@link SnappyFraming#BLOCK_BYTES} into the format that {@link SnappyUnpacker} reads. Used
+ * by one thread.
+ */
 final class SnappyPacker {
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);

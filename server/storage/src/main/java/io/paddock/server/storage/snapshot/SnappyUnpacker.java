@@ -6,16 +6,18 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Unpacks blocks of raw Snappy data: the unpacked length in groups of seven bits, low ones first, and then elements. The low two bits of an element's first
- * byte say what it is:
+ * Decompresses blocks of raw Snappy data. A block starts with its uncompressed length, in groups of 7 bits with the
+ * lowest group first. Elements follow. The low 2 bits of an element's first byte give its type:
  *
  * <ul>
- *   <li>0: a literal. The other six are its length less one; 60 to 63 say that this follows in 1 to 4 bytes;
- *   <li>1: a copy of what was unpacked before. Three bits are its length less four, three and the next byte its distance;
- *   <li>2, 3: the same. Six bits are its length less one, and its distance follows in 2 or 4 bytes.
+ *   <li>0: a literal. The other 6 bits are its length minus 1. The values 60 to 63 mean that this number follows in 1
+ *       to 4 bytes.
+ *   <li>1: a copy of earlier output. 3 bits are its length minus 4. The other 3 bits and the next byte are its
+ *       distance.
+ *   <li>2, 3: also a copy. 6 bits are its length minus 1, and its distance follows in 2 or 4 bytes.
  * </ul>
  *
- * <p>Numbers are little-endian. A copy may be longer than its distance, and repeats itself then. Used by one thread.
+ * <p>Numbers are little-endian. A copy that is longer than its distance repeats its bytes. Used by one thread.
  */
 final class SnappyUnpacker {
 

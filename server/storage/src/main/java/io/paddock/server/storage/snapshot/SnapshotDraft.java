@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file of a snapshot, written from a leader's bytes while they come: they lack only its header and its seals. It has a name that no
- * server reads, until {@link SnapshotWriter#tryAdopt} gives it the real one.
+ * Writes a leader's snapshot to a file while it arrives. The leader's stream lacks only the file's header and
+ * checksums. The file has a temporary name that servers ignore, until {@link SnapshotWriter#tryAdopt} renames it.
  *
- * <p>It only saves time. If the disk fails or falls behind it is given up, and the tree is written afterwards. So anybody may remove a
- * draft, and one that was left goes with the next draft, snapshot or start.
+ * <p>The draft only saves time. If the disk fails or falls behind, the server abandons the draft and writes the tree
+ * afterwards. So a draft can be deleted at any time. The next draft, snapshot or start removes a leftover draft.
  *
- * <p>Owned by the thread that receives, and from {@link #finish} on by one of its own.
+ * <p>Owned by the receiving thread, and after {@link #finish} by a background thread.
  */
 public final class SnapshotDraft implements AutoCloseable {
 

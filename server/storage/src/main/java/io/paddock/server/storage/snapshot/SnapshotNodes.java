@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Gives the znodes of a snapshot to a sink, where they lie in the window. Used once, by one thread. */
+/** Passes the znodes of a snapshot to a sink, as ranges of the read buffer. Used once, by one thread. */
 final class SnapshotNodes {
     private static final int LENGTH_MAX = Integer.MAX_VALUE / 4;
 

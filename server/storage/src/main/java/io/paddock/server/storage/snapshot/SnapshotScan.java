@@ -10,7 +10,9 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Shows the znodes of a snapshot to a visitor, one at a time and without building a tree. Used once, by one thread. */
+/**
+ * Passes the znodes of a snapshot to a visitor, one at a time and without building a tree. Used once, by one thread.
+ */
 public final class SnapshotScan implements SnapshotSink {
 
     /** Receives a znode as ranges of an array that is valid for the call. The data's length is -1 for null. */

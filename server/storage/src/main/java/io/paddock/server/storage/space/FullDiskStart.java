@@ -16,7 +16,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes sure that a server which starts can log a session and some deletes, or tells the operator how to get there. */
+/**
+ * Ensures that a starting server has disk space to log a session and some deletes, or tells the operator how to free
+ * that space.
+ */
 public final class FullDiskStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(FullDiskStart.class);

@@ -12,8 +12,9 @@ import java.io.InputStream;
 import java.util.function.Consumer;
 
 /**
- * Keeps a follower or observer from accepting more than its disk holds. The ensemble goes on while a quorum has space, and a failed write would
- * end this process. So the learner drops the connection to its leader instead, and keeps trying until the missing transactions or a snapshot fit.
+ * Keeps a follower or observer from accepting more than its disk holds. The ensemble continues while a quorum has
+ * space, and a failed write would end this process. So the learner drops the connection to its leader instead, and
+ * keeps trying until the missing transactions or a snapshot fit.
  *
  * <p>Owned by the replica thread. Snapshots are received on other threads.
  */

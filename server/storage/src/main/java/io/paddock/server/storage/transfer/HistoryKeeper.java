@@ -30,10 +30,10 @@ import java.util.function.Supplier;
 public final class HistoryKeeper {
 
     /**
-     * How a truncation has ended.
+     * The result of a truncation.
      *
-     * @param done false if the log has no such transaction, and is as it was
-     * @param tree as the log has it now; null if nobody wanted it
+     * @param done false if the log has no such transaction and is unchanged
+     * @param tree the tree that matches the truncated log; null if the caller did not request it
      */
     public record Truncated(boolean done, Tree tree) {}
 

@@ -10,18 +10,19 @@ import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 
 /**
- * A DIFF from the log on disk (decision 0011). The log is read twice: once a packet has left, no snapshot can be sent in its place.
+ * Sends a DIFF from the log on disk (decision 0011). A first pass checks the log and a second pass sends it, because
+ * the server cannot fall back to a snapshot after the first packet.
  *
  * <p>Used by one thread.
  */
 public final class LogDiff {
 
     /**
-     * Beyond any of these a snapshot is the better way.
+     * A snapshot is preferable to a DIFF that exceeds any of these limits.
      *
-     * @param sentBytes of all packets
-     * @param heapBytes that the learner needs for the transactions, none of which it applies before it has all
-     * @param fileBytes of the file that is searched for the first transaction
+     * @param sentBytes the total size of the packets
+     * @param heapBytes the learner's heap for the transactions, which it applies only after all have arrived
+     * @param fileBytes the size of the file that is searched for the first transaction
      */
     public record Limits(long sentBytes, long heapBytes, long fileBytes) {
         private boolean allow(long sent, long heap) {
@@ -29,7 +30,7 @@ public final class LogDiff {
         }
     }
 
-    /** Takes the packets, and may wait. */
+    /** Receives the packets. May block. */
     public interface Sink {
         void send(QuorumPacket packet) throws IOException;
     }

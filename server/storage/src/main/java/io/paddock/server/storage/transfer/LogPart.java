@@ -8,7 +8,8 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * The beginning of what a learner lacks, from the log on disk (decision 0037). It holds one record at a time.
+ * Sends the first part of a learner's missing transactions, from the log on disk (decision 0037). It holds one record
+ * at a time.
  *
  * <p>Used by one thread.
  */

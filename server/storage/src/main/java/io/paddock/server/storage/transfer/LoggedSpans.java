@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reads certain transactions from a log that is being written and purged. It gives these or fails: it is not the files that say what follows
- * what, so a hole, damage or a file that is gone cannot be taken for the end of an epoch.
+ * Reads given ranges of transactions from a log that the server is writing and purging. It returns exactly those
+ * transactions, or fails. The ranges determine the expected zxids, so a gap, corruption or a deleted file cannot be
+ * mistaken for the end of an epoch.
  *
  * <p>Used by one thread.
  */

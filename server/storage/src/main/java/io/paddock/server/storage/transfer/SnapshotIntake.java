@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 
-/** Reads what follows a SNAP packet. Any thread, also several at once. */
+/** Reads the snapshot that follows a SNAP packet. Thread-safe. */
 @FunctionalInterface
 public interface SnapshotIntake {
 

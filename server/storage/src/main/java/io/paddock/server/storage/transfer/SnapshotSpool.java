@@ -17,11 +17,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
 
 /**
- * A leader's snapshot that waits in a file, because the heap has no room for its tree beside the one that this member has. The member keeps
- * its own until all has come, so a transfer that breaks costs it nothing.
+ * Stores a leader's snapshot in a temporary file when the heap cannot hold both the new tree and this server's current
+ * tree. The server keeps its current tree until the whole snapshot has arrived, so a failed transfer loses nothing.
  *
- * <p>The file is no part of the history: it is not forced, no server reads its name, and one that was left goes with the next spool or start.
- * Immutable.
+ * <p>The file is not part of the history: it is not fsynced, and recovery ignores it. The next spool or start removes a
+ * leftover file. Immutable.
  */
 public final class SnapshotSpool {
 
@@ -119,7 +119,7 @@ public final class SnapshotSpool {
         void onRead(long position, ByteBuffer bytes) throws IOException;
     }
 
-    /** Sums and shows what is read through it. Does not close the stream. */
+    /** Checksums the bytes that are read, and passes them to a callback. Does not close the underlying stream. */
     private static final class Watched extends InputStream {
         private final InputStream stream;
         private final Watcher watcher;

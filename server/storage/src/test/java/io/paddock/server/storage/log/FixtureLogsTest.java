@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each log of the fixtures by itself: how many records it has, and how it ends. */
+/** Reads each fixture log separately, and checks its number of records and how it ends. */
 class FixtureLogsTest {
 
     private static final FileDisk DISK = new FileDisk();

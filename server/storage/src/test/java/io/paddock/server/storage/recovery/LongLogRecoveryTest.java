@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A log of large batches, without zeros behind it, so long that it is written again while it is still read. No force of it went well. */
+/**
+ * Recovers a log of large batches that has no trailing zeros, and whose records were never successfully fsynced. The
+ * log is so long that recovery starts to rewrite it while still reading it.
+ */
 class LongLogRecoveryTest {
     private static final int RECORDS = 100;
     private static final java.nio.file.Path LOG = Records.LOGS.resolve("log.1");

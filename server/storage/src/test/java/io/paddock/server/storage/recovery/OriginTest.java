@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who has written in a data directory, as the lock file knows it from one start to the next. */
+/** The lock file records, across restarts, which product has written to a data directory. */
 class OriginTest {
 
     @TempDir

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Znodes whose lists came when Apache's server had already written its table of them (storage, section 5.5). */
+/** Znodes whose ACLs were set after ZooKeeper had written the snapshot's ACL table (storage, section 5.5). */
 class LaterAclsTest {
 
     private static final long ZXID = 10;

@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** People name their copies by the day, and {@code snapshot.20261221} is a name that a server could give, too. */
+/** Operators name copies by date, and {@code snapshot.20261221} is also a valid snapshot name. */
 class RenamedCopyTest {
 
     private static final Path FILES = Records.LOGS;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xerial.snappy.Snappy;
 
-/** The library of Apache's server is the oracle. {@code -Dsnappy.seeds} makes it longer. */
+/** Compares with the Snappy library that ZooKeeper uses. {@code -Dsnappy.seeds} sets the number of seeds. */
 class SnappyTest {
 
     static LongStream seeds() {

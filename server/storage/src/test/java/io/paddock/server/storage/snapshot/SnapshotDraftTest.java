@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever becomes of the draft, a received tree ends as the file that would have been written of it. */
+/** Whether or not the draft succeeds, the saved file equals a snapshot written from the received tree. */
 class SnapshotDraftTest {
     private static final long ZXID = 0x500000777L;
 
