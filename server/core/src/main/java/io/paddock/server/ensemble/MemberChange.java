@@ -32,8 +32,8 @@ public final class MemberChange {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         if (next.voters().size() < votersMin) {
-            throw new IllegalArgumentException("of " + next.peers().size() + " members "
-                    + next.voters().size() + " would vote, and there must be " + votersMin + " or more");
+            throw new IllegalArgumentException("only " + next.voters().size() + " of "
+                    + next.peers().size() + " servers would vote; the minimum is " + votersMin);
         }
         requireOwnAddresses(next.peers());
         for (Peer peer : next.peers()) {
@@ -82,7 +82,7 @@ public final class MemberChange {
                 entry.substring(equals + 1).strip());
         if (peer.client() == null && peer.secureClient() == null) {
             throw new IllegalArgumentException(
-                    "\"" + entry + "\" does not say where clients connect: ;<port> is missing");
+                    "\"" + entry + "\" has no client port: ;<port> is missing");
         }
         return peer;
     }

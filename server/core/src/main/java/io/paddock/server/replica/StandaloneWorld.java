@@ -92,6 +92,6 @@ record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
     }
 
     private static IllegalStateException nobody() {
-        return new IllegalStateException("a server that is alone has nobody to follow, to lead or to vote with");
+        return new IllegalStateException("a standalone server does not support ensemble operations");
     }
 }

@@ -114,7 +114,7 @@ class EveryOperationTest {
             case TRY_REMOVE -> new TryRemove(THERE, -1);
             case LIST_RECURSIVE -> new ListRecursive(Path.ROOT, 10);
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->
-                throw new IllegalArgumentException(op + " is no request of clients");
+                throw new IllegalArgumentException(op + " is not a client request");
         };
     }
 
@@ -131,7 +131,7 @@ class EveryOperationTest {
         ErrorCode answer = client.error(sample(op)); // The client has read the reply to its end.
 
         String judge = op.kind() == Kind.WRITE ? "Prepare" : "Reads";
-        assertThat(answer).as("what %s says to %s", judge, op).isEqualTo(ErrorCode.OK);
+        assertThat(answer).as("the result of %s for %s", judge, op).isEqualTo(ErrorCode.OK);
         assertThat(bench.log.size() - logged).as("transactions").isEqualTo(op.kind() == Kind.WRITE ? 1 : 0);
         assertReplayMakesTheSameTree();
     }

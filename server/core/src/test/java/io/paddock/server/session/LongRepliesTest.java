@@ -148,7 +148,7 @@ class LongRepliesTest {
         }
         assertThat(newcomer.takenFrames()).isEmpty();
         assertThat(heard.holds)
-                .as("a reader that was woken in vain would wait again")
+                .as("a reader that was woken needlessly would wait again")
                 .containsOnly(Hold.OUTPUT_MEMORY)
                 .hasSizeLessThanOrEqualTo(herd.size() + 1);
     }

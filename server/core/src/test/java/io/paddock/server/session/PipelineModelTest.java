@@ -106,7 +106,7 @@ class PipelineModelTest {
         }
         bench.settle();
         assertThat(shards)
-                .as("places that are still taken")
+                .as("request slots still in use")
                 .allSatisfy(shard -> assertThat(shard.flow().admitted()).isZero());
     }
 
@@ -167,7 +167,7 @@ class PipelineModelTest {
             } else if (exchange.request() instanceof Sync) {
                 model.goOnTo(zxid); // A replica answers it at the end of a step, whatever else that has applied.
             } else {
-                assertThat(zxid).as("a read that goes back").isGreaterThanOrEqualTo(model.zxid);
+                assertThat(zxid).as("a read that returns an older state").isGreaterThanOrEqualTo(model.zxid);
                 model.goOnTo(zxid);
                 model.read(exchange);
                 newestRead = zxid;

@@ -31,7 +31,7 @@ final class OwnCopy {
         try {
             Files.copy(file, draft, StandardCopyOption.REPLACE_EXISTING); // Nobody may read it who could not before.
             if (!draft.toFile().setWritable(true)) {
-                throw new IOException(file + " is read-only, and so is a copy of it");
+                throw new IOException(file + " is read-only, and its copy cannot be made writable");
             }
             try (FileChannel copy = FileChannel.open(draft, StandardOpenOption.WRITE)) {
                 copy.force(true);
@@ -40,6 +40,6 @@ final class OwnCopy {
         } finally {
             BusyFiles.deleteIfExists(draft);
         }
-        LOG.info("{} could not be written by this user, and is replaced by a copy", file);
+        LOG.info("Replaced {} with a writable copy, because this user cannot write the original", file);
     }
 }

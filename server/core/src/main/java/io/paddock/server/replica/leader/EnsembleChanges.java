@@ -27,7 +27,7 @@ record EnsembleChanges(Leading leading, ReplicaListener listener) implements Mem
         }
         long version = members.current().version();
         if (request.curConfigId() != ANY_VERSION && request.curConfigId() != version) {
-            String why = "it was made for version " + Long.toHexString(request.curConfigId())
+            String why = "the request expects version " + Long.toHexString(request.curConfigId())
                     + " of the configuration, but the current version is " + Long.toHexString(version);
             throw refusal(ErrorCode.BAD_VERSION, why);
         }

@@ -62,7 +62,7 @@ public final class EpochAhead {
         } else if (packet.type() == PacketType.UP_TO_DATE && step.compareTo(Step.WRITING) >= 0) {
             begun = true;
         } else {
-            throw ProtocolViolation.unexpected(packet, "on the way to epoch " + epoch);
+            throw ProtocolViolation.unexpected(packet, "during the rollover to epoch " + epoch);
         }
     }
 

@@ -27,7 +27,7 @@ public final class ActivationPacket {
     /** Throws {@link ProtocolViolation} if the packet names no leader. */
     public static long leader(QuorumPacket packet) {
         if (packet.data() == null || packet.data().length < Long.BYTES) {
-            throw new ProtocolViolation(packet + " does not say who leads");
+            throw new ProtocolViolation(packet + " does not name the new leader");
         }
         return new WireInput(packet.data()).int64();
     }

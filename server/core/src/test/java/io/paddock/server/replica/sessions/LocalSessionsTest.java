@@ -92,7 +92,7 @@ class LocalSessionsTest {
                 .isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code());
         assertThat(bench.exists("/e")).isFalse();
         assertThat(create(bench, session, "/a", CreateMode.PERSISTENT))
-                .as("it goes on")
+                .as("the session stays open")
                 .isZero();
     }
 

@@ -49,7 +49,7 @@ class DataInFlightTest {
                 new SetData(B, null, -1)));
         data.add(multi);
         assertThat(data.bytesAt(A)).isEqualTo(10_000);
-        assertThat(data.bytesAt(B)).as("what is not long may be anywhere").isEqualTo(1_000);
+        assertThat(data.bytesAt(B)).as("small values count for every path").isEqualTo(1_000);
 
         data.remove(multi);
         assertThat(data.bytesAt(A)).isZero();

@@ -25,7 +25,7 @@ class LeaderDiskTest {
     private final Recorder world = new Recorder(() -> history);
     private int payloadBytes = 36;
 
-    @ParameterizedTest(name = "room of {0} MB, whose backlog it writes in {1} steps")
+    @ParameterizedTest(name = "limit of {0} MB, backlog written in {1} steps")
     @CsvSource({"64, 50, false", "64, 200, true", "4096, 200, false", "4096, 2000, true"})
     void aDiskThatMovesIsBorneUnlessItWritesTooLittleInTenSeconds(long roomMb, int steps, boolean resigns) {
         history.allowWaiting(roomMb << 20);

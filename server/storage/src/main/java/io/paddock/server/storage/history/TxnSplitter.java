@@ -56,7 +56,7 @@ final class TxnSplitter {
     }
 
     private void splitMulti(int body, int end) {
-        require(end - body >= Integer.BYTES, "a multi has no number of parts");
+        require(end - body >= Integer.BYTES, "a multi has no operation count");
         int count = BigEndian.int32(bytes, body);
         int at = body + Integer.BYTES;
         for (int i = 0; i < count; i++) {

@@ -78,7 +78,7 @@ public final class SnapshotDraft implements AutoCloseable {
         try {
             disk.delete(draft);
         } catch (IOException e) {
-            LOG.debug("{} is gone already, or stays: {}", draft, e.toString());
+            LOG.debug("Cannot delete the temporary snapshot {}: {}", draft, e.toString());
         }
     }
 

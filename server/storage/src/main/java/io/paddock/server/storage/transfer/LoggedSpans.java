@@ -92,7 +92,7 @@ final class LoggedSpans implements Closeable {
         }
         do {
             if (!goesOn.getAsBoolean()) {
-                throw new IOException("the log is read too slowly");
+                throw new IOException("this server reads its transaction log too slowly");
             }
             nextRecord();
         } while (reader.zxid() < wanted);

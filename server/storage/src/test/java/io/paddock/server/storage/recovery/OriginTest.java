@@ -40,7 +40,7 @@ class OriginTest {
         Files.delete(files.resolve("snapshot.0"));
         Files.delete(files.resolve("log.1"));
         Files.delete(files.resolve("log.2"));
-        assertThat(startWritingLogs(1)).as("begun anew").isTrue();
+        assertThat(startWritingLogs(1)).as("after a fresh start").isTrue();
     }
 
     @Test

@@ -38,7 +38,7 @@ class RenamedCopyTest {
         assertThat(SnapshotFile.strays(disk, FILES)).containsExactly("snapshot.20261221");
         assertThat(disk.list(FILES)).hasSize(5);
         assertThatThrownBy(() -> SnapshotReader.facts(disk, SnapshotFile.named(FILES, "snapshot.20261222.gz")))
-                .as("nor does a backup begin with it")
+                .as("a backup does not start from the copy either")
                 .hasMessageContaining("a copy of the state at 0x7");
     }
 
