@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The samples of an {@link ActivityView} added up: by client, and by path. Paths that are asked for too seldom to be named stand
- * together under their parent, so that a thousand znodes with a little traffic each are seen as one place with much. Immutable.
+ * Sums the samples of an {@link ActivityView} by client and by path. Paths with too little traffic to be listed are
+ * merged into their parent, so that a thousand znodes with a little traffic each appear as one busy subtree. Immutable.
  */
 public final class Activity {
 
@@ -24,11 +24,11 @@ public final class Activity {
     private static final double PART_MIN = 0.02;
 
     /**
-     * Somebody, or a place, with what was asked per second.
+     * A client or a path, with its load per second.
      *
      * @param name an address or a path
-     * @param below true for a path that stands for znodes below it, too
-     * @param sessions how many different ones were seen
+     * @param below true if the figures of a path include znodes below it
+     * @param sessions the number of distinct sessions in the samples
      */
     public record Group(
             String name, boolean below, int sessions, double requests, double bytes, double ms, double share) {
@@ -42,7 +42,7 @@ public final class Activity {
         }
     }
 
-    /** What is added up. */
+    /** The running totals of one client or path. */
     private static final class Sum {
         private final Map<Measure, Double> amounts = new EnumMap<>(Measure.class);
         private final Set<Long> sessions = new HashSet<>();

@@ -6,15 +6,15 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Who has asked this server for what during the last minute.
+ * The requests that clients sent to this server during the last minute.
  *
- * @param samples drawn from all requests; of each measure they have the shares of the whole
- * @param slow the last requests that took long, the newest first
- * @param totals since the server has started
+ * @param samples a representative sample of all requests, for each measure
+ * @param slow the latest slow requests, newest first
+ * @param totals the totals since the server started
  */
 public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals) {
 
-    /** By what activity is compared. */
+    /** The quantity by which activity is ranked. */
     public enum Measure {
         REQUESTS,
         /** Of requests and replies. */
@@ -33,24 +33,24 @@ public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals)
     }
 
     /**
-     * A request.
+     * The sender, type and path of a request.
      *
-     * @param type null for one that does not exist
-     * @param path what it was about; null if that is no path
+     * @param type null for an unknown request type
+     * @param path null if the request has no path
      */
     public record Asked(InetSocketAddress client, long session, OpCode type, Path path) {}
 
     /**
-     * A request that was drawn.
+     * A sampled request.
      *
-     * @param perSecond for how much of everything it stands, in units of the measure
+     * @param perSecond the load that this sample represents, in units of the measure
      */
     public record Sample(Measure measure, double perSecond, Asked asked) {}
 
     /**
-     * A request that took long.
+     * A slow request.
      *
-     * @param answeredMs wall clock
+     * @param answeredMs the wall-clock time of the response
      */
     public record Slow(Asked asked, int bytes, long ms, long answeredMs) {
 

@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 /**
  * Keeps foreign web pages away from the HTTP ports.
  *
- * <p>With DNS rebinding, a web site points its own name at this server, and the browser then treats the server as part of that
- * site. The {@code Host} header still carries the site's name, so a browser may only use names that are known to be ours.
+ * <p>With DNS rebinding, a web site points its own name at this server, and the browser then treats the server as part
+ * of that site. The {@code Host} header still carries the site's name, so a browser may only use names that are known
+ * to belong to this server.
  *
- * <p>Probes, scrapers and scripts use service names that the server cannot know. They run no foreign code, so they may use any
- * name. A page cannot pose as such a program: it can replace {@code User-Agent} and drop {@code Referer}, but the browser always
- * sends {@code Accept-Language}, and it sends {@code Origin} with every POST.
+ * <p>Probes, scrapers and scripts use service names that the server cannot know. They run no foreign code, so they may
+ * use any name. A page cannot pose as such a program: it can replace {@code User-Agent} and drop {@code Referer}, but
+ * the browser always sends {@code Accept-Language}, and it sends {@code Origin} with every POST.
  *
  * <p>Any thread.
  */

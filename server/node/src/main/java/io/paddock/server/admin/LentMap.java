@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** An answer of a {@link ServerView} that counts against a share of the heap until who has sent it gives it back. Any thread. */
+/**
+ * A result of {@link ServerView} that counts against a heap budget until the caller has sent and released it. Any
+ * thread.
+ */
 public final class LentMap<K, V> extends AbstractMap<K, V> {
 
     private final Map<K, V> content;

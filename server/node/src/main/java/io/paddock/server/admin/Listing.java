@@ -8,8 +8,8 @@ import java.util.NoSuchElementException;
 import java.util.function.Function;
 
 /**
- * A text of headings, each with indented lines below it, in pieces: it may have hundreds of megabytes, and is never whole in memory. For one
- * thread at a time.
+ * Produces a text of headings, each followed by indented lines, in chunks. The text can have hundreds of megabytes, so
+ * it is never in memory all at once. Used by one thread at a time.
  */
 final class Listing<K, V> implements Iterator<String>, AutoCloseable {
 

@@ -2,7 +2,7 @@ package io.paddock.server.admin;
 
 import java.util.concurrent.TimeUnit;
 
-/** Lets one through per interval. Owned by the thread of the port. */
+/** Allows one request per interval. Owned by the thread of the port. */
 public final class RateLimit {
 
     private final long intervalNanos;

@@ -1,6 +1,6 @@
 package io.paddock.server.admin;
 
-/** The server does not risk its heap for a list. The message is for who asked. */
+/** The server refuses a report that could exhaust its heap. The message is for the user who requested it. */
 public final class ReportTooLong extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -143,9 +143,9 @@ public interface ServerView {
 
     record DiskView(long dataDirBytes, long logDirBytes) {}
 
-    /** A snapshot file. Its time is of the wall clock. */
+    /** A snapshot file, with a wall-clock time. */
     record SnapshotView(long zxid, long writtenMs) {}
 
-    /** A session. Its expiry time is of the wall clock. */
+    /** A session, with its wall-clock expiry time. */
     record SessionView(long id, int timeoutMs, long expiresAtMs) {}
 }

@@ -6,10 +6,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * Who somebody is by the certificate that was shown in a TLS handshake.
+ * Authenticates a client by the certificate that it presented in the TLS handshake.
  *
- * @param name what those are called who show one
- * @param identities adds that name to them
+ * @param name extracts the client's name from the certificate
+ * @param identities adds that name to the client's identities
  */
 public record CertificateLogin(CertificateName name, Identities identities) {
 

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 
 /**
- * What a client is called in scheme {@code x509} by its certificate.
+ * Derives a client's ID in the {@code x509} scheme from its certificate.
  *
- * @param alternative null if that is the subject
+ * @param alternative the subject alternative name to use; null to use the subject
  */
 public record CertificateName(AlternativeNameConfig alternative) {
 

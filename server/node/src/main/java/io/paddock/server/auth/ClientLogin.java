@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import javax.security.sasl.SaslException;
 
-/** The login of one client by SASL, step by step. Used by one thread at a time. */
+/** The SASL authentication of one client, step by step. Used by one thread at a time. */
 public final class ClientLogin {
 
     /**
-     * What comes of one step.
+     * The result of one step.
      *
-     * @param err what the client is told; the connection ends behind anything but OK
-     * @param token for the client; null if there is nothing to say
-     * @param identities of the connection from now on
-     * @param problem why the login failed, as a clause for the log; null if it did not
+     * @param err the error code for the client; the connection closes after any code but OK
+     * @param token the token for the client; null if there is none
+     * @param identities the identities of the connection from now on
+     * @param problem why authentication failed, as a clause for the log; null if it did not
      */
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
     public record Step(ErrorCode err, byte[] token, List<AuthId> identities, String problem) {

@@ -12,7 +12,7 @@ import javax.security.auth.login.LoginException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How clients log in by SASL, on this server as a whole (client protocol, section 7.7). Any thread may ask. */
+/** The server-wide state for SASL authentication of clients (client protocol, section 7.7). Any thread. */
 public final class ClientLogins {
 
     /** Of a server without SASL: clients with a stray configuration are answered, and go on without a login. */

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How this server logs in to others of its ensemble, and they to it (quorum protocol, section 4.8). Steps may take long, as with
- * Kerberos; so none is for an event loop. Any thread.
+ * SASL authentication between this server and the other servers of its ensemble, in both directions (quorum protocol,
+ * section 4.8). A step can be slow, as with Kerberos, so no step may run on an event loop. Any thread.
  */
 public final class PeerLogins {
 

@@ -8,12 +8,13 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * What those who log in by SASL are called in permissions (client protocol, section 7.7). A Kerberos principal is {@code
- * name/host@REALM}, a user of DIGEST-MD5 only a name. Immutable.
+ * Maps the name of a SASL user to the ID that ACLs use (client protocol, section 7.7). A Kerberos principal is
+ * {@code name/host@REALM}, and a DIGEST-MD5 user is only a name. Immutable.
  *
- * <p>Rules shorten the name: {@code RULE:[n:format](condition)s/from/to/g} for principals of n parts, where {@code $0} of the format
- * is the realm and {@code $1}, {@code $2} are the parts; {@code DEFAULT} takes the first part of a principal of this realm. The first
- * rule that fits counts. If none does, the principal stays whole.
+ * <p>Rules shorten the name. {@code RULE:[n:format](condition)s/from/to/g} applies to principals with n components. In
+ * the format, {@code $0} is the realm, and {@code $1} and {@code $2} are the components. {@code DEFAULT} takes the
+ * first component of a principal in the local realm. The first matching rule applies. If no rule matches, the principal
+ * is not shortened.
  */
 final class PrincipalRules {
 

@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import javax.security.sasl.SaslException;
 
 /**
- * What others log in to by SASL, clients or servers: DIGEST-MD5 with the users of a JAAS section, or GSSAPI if the section has logged
- * in to Kerberos. Any thread may ask.
+ * Accepts SASL authentication from clients or servers. It uses GSSAPI if the JAAS section has logged in to Kerberos,
+ * and otherwise DIGEST-MD5 with the section's users. Any thread.
  */
 public final class SaslAcceptor {
 

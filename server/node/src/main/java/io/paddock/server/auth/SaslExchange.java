@@ -15,7 +15,7 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 
-/** One conversation of somebody who logs in here. Used by one thread at a time. */
+/** The accepting side of one SASL exchange. Used by one thread at a time. */
 public final class SaslExchange {
 
     private final JaasLogin login;
@@ -79,7 +79,7 @@ public final class SaslExchange {
         return mechanism.getAuthorizationID();
     }
 
-    /** What the mechanism wants to know of this server. */
+    /** Handles the callbacks of the SASL mechanism. */
     private static final class Answers implements CallbackHandler {
 
         private final Map<String, String> users;

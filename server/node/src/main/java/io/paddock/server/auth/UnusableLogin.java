@@ -1,6 +1,9 @@
 package io.paddock.server.auth;
 
-/** Logins are configured and cannot work: nobody is to be let in without. The message says what to do. */
+/**
+ * Authentication is configured but cannot work, and the server must not accept connections without it. The message says
+ * what to do.
+ */
 public final class UnusableLogin extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,10 @@ package io.paddock.server.buffers;
 
 import io.netty.buffer.ByteBuf;
 
-/** Room for a frame of megabytes. Netty grows a buffer by 4 MB at a time, and copies all of it each time. */
+/**
+ * Grows a buffer in one step for a frame of several megabytes. Netty would grow it by 4 MB at a time, and copy all of
+ * it each time.
+ */
 public final class LongFrames {
 
     /** Shorter ones have buffers from Netty's pool. */

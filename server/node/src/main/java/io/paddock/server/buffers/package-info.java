@@ -1,6 +1,6 @@
 /**
- * The buffers room: what the ports of clients and of peers have to know about Netty's buffers, and about the memory that these have.
+ * Helpers for Netty's buffers and their memory, shared by the client port and the peer ports.
  *
- * <p><b>Owner:</b> none; a buffer belongs to the loop of its connection. <b>Uses:</b> Netty, {@code flow}.
+ * <p><b>Owner:</b> none; a buffer belongs to the event loop of its connection. <b>Uses:</b> Netty, {@code flow}.
  */
 package io.paddock.server.buffers;

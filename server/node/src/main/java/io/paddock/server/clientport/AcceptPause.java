@@ -9,10 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a socket does that cannot accept, mostly for want of a file descriptor: it rests a moment, or its loop would do nothing else. Netty's own rest is a
- * second, in which descriptors that are given back would serve nobody.
+ * Briefly pauses a listening socket after a failed accept, which usually means that file descriptors have run out.
+ * Without the pause, the event loop would spin. Netty's own pause is 1 s, during which freed descriptors would stay
+ * unused.
  *
- * <p>Owned by the loop of its socket.
+ * <p>Owned by the event loop of its socket.
  */
 final class AcceptPause extends ChannelInboundHandlerAdapter {
 

@@ -162,7 +162,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {
-            LOG.debug("Connection {} broke: {}", link, cause.getMessage());
+            LOG.debug("Connection {} failed: {}", link, cause.getMessage());
             context.close();
         } else {
             loop.fail(cause);

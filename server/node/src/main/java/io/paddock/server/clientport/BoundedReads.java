@@ -7,9 +7,9 @@ import io.netty.util.UncheckedBooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
- * The sizes that Netty would read of one connection, below a bound that may change with each read.
+ * Caps the read sizes that Netty chooses for one connection. The cap may change with each read.
  *
- * <p>Owned by the loop of that connection.
+ * <p>Owned by the event loop of that connection.
  */
 final class BoundedReads extends RecvByteBufAllocator.DelegatingHandle implements RecvByteBufAllocator.ExtendedHandle {
 

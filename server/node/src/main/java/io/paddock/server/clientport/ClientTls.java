@@ -18,11 +18,12 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * How a port takes TLS.
+ * The TLS setup of a client port.
  *
- * @param plainToo connections without it are served as well
- * @param login of those who show a certificate
- * @param dropsEarly while this server does not serve, connections are closed before their handshakes: also those of operators
+ * @param plainToo the port also accepts plaintext connections
+ * @param login authenticates clients that present a certificate
+ * @param dropsEarly while this server is not serving, it closes connections before their handshakes, including those of
+ *     operators
  */
 public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login, boolean dropsEarly) {
 

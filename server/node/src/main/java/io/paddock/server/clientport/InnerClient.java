@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A client that this process serves without a socket between them, for somebody at another port. Limits, permissions, order and
- * metrics are those of any client from there. Its session lives as long as this does, without pings.
+ * An in-process client connection without a socket, on behalf of a user of another port. It has the same limits,
+ * permissions, ordering and metrics as any client from that user's address. Its session stays alive without pings for
+ * as long as this connection is open.
  *
  * <p>Owned by its event loop, except for {@link #send}.
  */
@@ -63,7 +64,7 @@ public final class InnerClient implements Located {
         }
         shard = loop.shard();
         if (shard == null) {
-            end("This server does not serve clients now");
+            end("This server is not serving clients");
             return;
         }
         AuthId address = new AuthId("ip", Located.ipOf(peer));

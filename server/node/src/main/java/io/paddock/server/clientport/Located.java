@@ -3,7 +3,7 @@ package io.paddock.server.clientport;
 import io.paddock.server.session.connection.ClientLink;
 import java.net.InetSocketAddress;
 
-/** The link of a client with a network address. */
+/** A client connection that has a network address. */
 interface Located extends ClientLink {
 
     InetSocketAddress peer();

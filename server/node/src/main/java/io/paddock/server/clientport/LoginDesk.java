@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where clients log in by SASL or with a custom provider. Steps that may take long are for threads of their own, so that no event loop waits; each connection
- * has one step under way at most, which limits what waits for them. Any thread.
+ * Authenticates clients with SASL or a custom provider. Steps that can be slow run on separate threads, so that no
+ * event loop blocks. Each connection has at most one step in flight, which bounds the queue of those threads. Any
+ * thread.
  */
 final class LoginDesk {
 
@@ -78,7 +79,7 @@ final class LoginDesk {
         try {
             threads.execute(() -> later.accept(step(login, token, who, client)));
         } catch (RejectedExecutionException ended) {
-            LOG.debug("The login of {} ends with this server", client);
+            LOG.debug("Authentication of {} was aborted, because this server is stopping", client);
         }
         return null;
     }

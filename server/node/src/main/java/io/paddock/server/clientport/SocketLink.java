@@ -230,7 +230,7 @@ final class SocketLink implements Located {
     }
 
     void refuseNotServing() {
-        LOG.debug("Closing the connection of {}: this server does not serve", this);
+        LOG.debug("Closing the connection of {}: this server is not serving", this);
         ignoreInput();
         context.close();
     }

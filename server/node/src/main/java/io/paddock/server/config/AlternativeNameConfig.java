@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Which alternative name of a certificate says who its client is.
+ * Selects the subject alternative name that identifies a client.
  *
- * @param kind number of the kind of name (RFC 5280, GeneralName): 1 for mail, 2 for a host, 6 for a URI
- * @param chosen finds the name among those of that kind
- * @param part finds in the name what counts
- * @param group of {@code part}; 0 for all of it
+ * @param kind the type of the name (RFC 5280, GeneralName): 1 for an email address, 2 for a DNS name, 6 for a URI
+ * @param chosen selects one of the names of that type
+ * @param part extracts the ID from that name
+ * @param group the capturing group of {@code part}; 0 for the whole match
  */
 public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int group) {
 

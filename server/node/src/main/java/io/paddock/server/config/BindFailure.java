@@ -5,7 +5,10 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 
-/** Explains why a configured port cannot be bound, and which setting to change. Every listening port uses these words. */
+/**
+ * Explains why a configured port cannot be bound, and which setting to change. Every listening port uses these
+ * messages.
+ */
 public final class BindFailure {
 
     private BindFailure() {}

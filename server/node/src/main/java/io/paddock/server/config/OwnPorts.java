@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Where clients connect to this server, as its own line in the member list says (operations, section 4.1).
+ * The client addresses in this server's own {@code server.N} line (operations, section 4.1).
  *
  * @param at the line; null if there is none
- * @param plain null if the line does not say it
- * @param secure the same for clients that speak TLS
+ * @param plain the plaintext address; null if the line has none
+ * @param secure the TLS address; null if the line has none
  */
 record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
 

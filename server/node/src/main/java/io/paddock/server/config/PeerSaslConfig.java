@@ -4,15 +4,15 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Settings;
 
 /**
- * How the servers of an ensemble log in to each other (quorum protocol, section 4.8; operations, section 6).
+ * The settings for SASL authentication between servers (quorum protocol, section 4.8; operations, section 6).
  *
- * @param logsIn this server logs in where it connects
- * @param insists it refuses servers that do not
- * @param ownSection of the JAAS file, with which it logs in
- * @param othersSection of the JAAS file, by which others log in here
- * @param servicePrincipal of the others, with Kerberos; {@code _HOST} stands for the host of each
- * @param officialHosts principals have the names that a name service gives to the hosts, not those of the configuration
- * @param fipsMode DIGEST-MD5 is not to be used
+ * @param logsIn this server authenticates on its outgoing connections
+ * @param insists this server refuses servers that do not authenticate
+ * @param ownSection the JAAS section for outgoing connections
+ * @param othersSection the JAAS section for incoming connections
+ * @param servicePrincipal the Kerberos principal of the other servers; {@code _HOST} stands for each server's host
+ * @param officialHosts principals use the canonical host names from DNS instead of the configured names
+ * @param fipsMode DIGEST-MD5 is forbidden
  */
 public record PeerSaslConfig(
         boolean logsIn,

@@ -4,20 +4,21 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Settings;
 
 /**
- * How others log in by SASL (operations, sections 3.4 and 6). The JAAS file itself is read when the server starts.
+ * The settings for SASL authentication (operations, sections 3.4 and 6). The JAAS file itself is read when the server
+ * starts.
  *
- * @param configured a JAAS file is named
- * @param section of that file, for clients
- * @param schemeOn permissions of scheme {@code sasl} mean something
- * @param required clients are surely meant to log in: the section is named, or the scheme is enforced
- * @param superPassword of the user {@code super} of DIGEST-MD5, or null
- * @param keepsFailed clients that fail go on, unauthenticated
+ * @param configured a JAAS file is set
+ * @param section the JAAS section for clients
+ * @param schemeOn ACLs can use the {@code sasl} scheme
+ * @param required the operator clearly intends clients to authenticate: the section is set, or the scheme is enforced
+ * @param superPassword the password of the DIGEST-MD5 user {@code super}, or null
+ * @param keepsFailed a client that fails to authenticate stays connected, unauthenticated
  * @param principalRules {@code auth_to_local}
- * @param withHost the id of a Kerberos principal keeps its host
- * @param withRealm it keeps its realm
+ * @param withHost the ID of a Kerberos principal keeps its host
+ * @param withRealm the ID keeps its realm
  * @param needsKerberos the start fails if this machine has no Kerberos configuration
- * @param renewalPauseMsMin between two attempts to renew a ticket
- * @param peers how servers log in to each other; null if they do not
+ * @param renewalPauseMsMin the minimum time between two attempts to renew a ticket
+ * @param peers the settings for authentication between servers; null if that is off
  */
 public record SaslConfig(
         boolean configured,

@@ -16,16 +16,17 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Who speaks TLS, and with what (operations, section 5).
+ * The TLS settings for clients and between servers (operations, section 5).
  *
- * @param clients how it is spoken with clients; null if no port of theirs does, or can after a reconfiguration
- * @param clientUnification {@code clientPort} takes it beside plain connections
- * @param clientName which alternative name of a certificate says who a client is; null if its subject does
- * @param servers how it is spoken among servers; null if it is not
- * @param serversDial connections that this server makes to others speak it ({@code sslQuorum})
- * @param serverUnification connections of other servers are taken with it and without
- * @param nativeEngine is asked for, for clients
- * @param dropsEarly while this server does not serve, {@code secureClientPort} closes connections before their handshakes
+ * @param clients the settings for clients; null if no client port uses TLS, or can use it after a reconfiguration
+ * @param clientUnification {@code clientPort} accepts both TLS and plaintext
+ * @param clientName the subject alternative name that identifies a client; null if the subject does
+ * @param servers the settings between servers; null if they do not use TLS
+ * @param serversDial outgoing connections to other servers use TLS ({@code sslQuorum})
+ * @param serverUnification this server accepts both TLS and plaintext from other servers
+ * @param nativeEngine the native TLS engine is requested for clients
+ * @param dropsEarly while this server is not serving, {@code secureClientPort} closes connections before their
+ *     handshakes
  */
 public record TlsConfig(
         TlsSettings clients,

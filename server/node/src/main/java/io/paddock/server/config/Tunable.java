@@ -1,6 +1,8 @@
 package io.paddock.server.config;
 
-/** A setting that an operator may change while the server runs, by the name that it has in JMX (operations, section 12). */
+/**
+ * A setting that an operator may change while the server runs, with its JMX attribute name (operations, section 12).
+ */
 public enum Tunable {
     CONNECTIONS_PER_ADDRESS("MaxClientCnxnsPerHost", 0),
     SESSION_TIMEOUT_MIN("MinSessionTimeout", 1),
@@ -21,7 +23,7 @@ public enum Tunable {
     STALE_WHEN_DISCONNECTED("RequestStaleConnectionCheck", Kind.FLAG),
     THROTTLED_AFTER("ThrottledOpWaitTime", 0);
 
-    /** What values it has. */
+    /** The type of a setting's value. */
     public enum Kind {
         WHOLE_NUMBER,
         SHARE,

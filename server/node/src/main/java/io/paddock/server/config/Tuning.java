@@ -4,7 +4,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The values of all {@link Tunable}s: those of the configuration, but for what an operator has set since the start. Immutable. */
+/**
+ * The current value of each {@link Tunable}: the configured value, unless an operator has changed it since the start.
+ * Immutable.
+ */
 public final class Tuning {
 
     private final ServerConfig config;

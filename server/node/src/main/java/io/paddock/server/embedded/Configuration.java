@@ -12,10 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How an {@link EmbeddedServer} is to run: the keys of {@code zoo.cfg}, from a file or one by one. The first of these that knows a key
- * decides: {@link #set}, the file, the system properties of this process. These are read and never written.
+ * The configuration of an {@link EmbeddedServer}: the keys of {@code zoo.cfg}, from a file or set one by one. A value
+ * from {@link #set} overrides the file, and the file overrides the system properties. System properties are only read,
+ * never written.
  *
- * <p>Owned by who builds it; a server keeps no part of it.
+ * <p>Owned by the thread that builds it. A server keeps no reference to it.
  */
 public final class Configuration {
 

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server that runs in this process, alone or as a member of an ensemble:
+ * A server that runs in this process, standalone or as a member of an ensemble:
  *
  * <pre>{@code
  * Configuration configuration = new Configuration().dataDir(Path.of("data")).clientPort(0);
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>It logs by the names of its classes, all below {@code io.paddock.server}. Any thread may call it.
+ * <p>Its loggers are named after its classes, all below {@code io.paddock.server}. Any thread may call it.
  */
 public final class EmbeddedServer implements AutoCloseable {
 

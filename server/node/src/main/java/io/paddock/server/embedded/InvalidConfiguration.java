@@ -4,7 +4,7 @@ import io.paddock.server.config.parse.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** No server can run with this configuration. The message names every key that is wrong, its value and what was expected. */
+/** The configuration is invalid. The message names each invalid key, its value and what was expected. */
 public final class InvalidConfiguration extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;

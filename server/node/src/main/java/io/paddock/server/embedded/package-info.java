@@ -1,11 +1,12 @@
 /**
- * A server inside an application: {@link io.paddock.server.embedded.EmbeddedServer} runs one by a configuration that is a file, a set
- * of values, or both. It ends no process, keeps nothing in static fields and may exist many times in one virtual machine.
+ * Runs a server inside an application. {@link io.paddock.server.embedded.EmbeddedServer} takes its configuration from a
+ * file, from single values, or from both. It never exits the process and keeps no static state, so one JVM can run
+ * several servers.
  *
  * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases. All other
- * packages of the server are internal, except for the type {@link io.paddock.server.runtime.FatalHandler}. A member whose signature
- * names an internal type is internal.
+ * packages of the server are internal, except for the type {@link io.paddock.server.runtime.FatalHandler}. A member
+ * whose signature names an internal type is internal.
  *
- * <p><b>Uses:</b> {@code config}, {@code runtime}. Nobody else depends on it.
+ * <p><b>Uses:</b> {@code config}, {@code runtime}. No other package depends on it.
  */
 package io.paddock.server.embedded;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a subtree as the shell's {@code export} does, for its {@code import}: a line that names what it is, then one for each
- * znode, parents first. Used once.
+ * Writes a subtree in the format of the shell's {@code export} and {@code import}: a header line, and then one line per
+ * znode, parents first. An instance is used once.
  */
 public final class SubtreeExport implements TreeCapture.NodeVisitor {
 

@@ -2,7 +2,7 @@ package io.paddock.server.journal;
 
 import java.util.Locale;
 
-/** Durations in sentences. */
+/** Formats durations for messages. */
 public final class Durations {
 
     private Durations() {}

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 public final class Journal {
 
-    /** Hears of losses, on the thread that writes. */
+    /** Notified of dropped events, on the thread that writes. */
     public interface Listener {
         void onDropped(long events, String reason);
     }

@@ -15,9 +15,9 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /**
- * How much was ever put into each memory pool: by how much it was fuller at each garbage collection than after the one
- * before, and what the collection itself moved there. The JVM tells of collections on a thread of its own; any thread may
- * ask.
+ * Counts the bytes ever allocated in each memory pool. It adds up the pool's growth between garbage collections, and
+ * the bytes that each collection moved into the pool. The JVM reports collections on its own thread. Any thread may
+ * read the totals.
  */
 final class AllocatedMemory implements AutoCloseable {
 

@@ -20,12 +20,12 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * What dashboards expect to find about the JVM, by the names and labels of Prometheus' own Java client (simpleclient_hotspot
- * 0.9). Asking costs what the JVM takes to look; nothing is watched meanwhile but {@link AllocatedMemory}. Any thread.
+ * The JVM metrics that dashboards expect, with the names and labels of the Prometheus Java client (simpleclient_hotspot
+ * 0.9). Each scrape queries the JVM. Only {@link AllocatedMemory} does any work between scrapes. Any thread.
  */
 public final class JvmFamilies implements AutoCloseable {
 
-    /** A part of the memory by its name, as the JVM divides it. */
+    /** A named part of the JVM's memory. */
     private record Area(String name, MemoryUsage usage) {}
 
     private final AllocatedMemory allocated = new AllocatedMemory();

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the operating system tells about this process. A platform that does not know a number has no such family. */
+/**
+ * The process metrics that the operating system reports. A family is omitted if the platform does not provide its
+ * value.
+ */
 final class ProcessFamilies {
 
     private static final Path STATUS = Path.of("/proc/self/status");

@@ -3,7 +3,10 @@ package io.paddock.server.metrics;
 import java.util.IdentityHashMap;
 import java.util.function.Supplier;
 
-/** One look at the gauges: a source that several of them share is asked once. Belongs to the reader that made it. */
+/**
+ * Caches values during one read of the gauges, so that a source that several gauges share is queried once. Owned by the
+ * reader that created it.
+ */
 final class Reading {
 
     private final IdentityHashMap<Supplier<?>, Object> answers = new IdentityHashMap<>();

@@ -42,10 +42,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A running server, alone or a member of an ensemble. Also for embedding: it writes nothing to the terminal, ends no
- * process and may exist many times in one.
+ * A running server, standalone or in an ensemble. It can be embedded: it writes nothing to the terminal and never exits
+ * the process, and one process can run several servers.
  *
- * <p>Threads: {@link #start} and {@link #stop} are called by whoever assembles it, each once.
+ * <p>The thread that assembles the server calls {@link #start} and {@link #stop}, each once.
  */
 public final class PaddockServer {
 

@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Encrypts a connection that has come to this server. Its handshake takes its turn in a {@link HandshakeQueue}.
+ * The TLS handler of an incoming connection. Its handshake steps are scheduled by a {@link HandshakeQueue}.
  *
- * <p>Owned by the loop of its connection.
+ * <p>Owned by the event loop of its connection.
  */
 public final class AcceptingHandler extends SslHandler {
 
     private static final long LOOP_WAIT_MS_MAX = 100;
 
-    /** Takes the steps of one handshake to the queue, one at a time. */
+    /** Submits the steps of one handshake to the queue, one at a time. */
     private static final class Steps implements Executor {
         private final HandshakeQueue queue;
         private final boolean paced;

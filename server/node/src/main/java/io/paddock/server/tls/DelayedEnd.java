@@ -6,12 +6,14 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 
 /**
- * Stands before the handler that encrypts while a step of its handshake is calculated, and keeps the end of the input from it.
+ * Holds back the end of input from the TLS handler while a handshake step runs. It precedes that handler in the
+ * pipeline.
  *
- * <p>With TLS 1.3 a client's handshake is done before the server has judged its certificate. So it may speak and hang up meanwhile, as a
- * member does that asks to be dialled; and at the end of the input Netty drops what it could not decrypt yet.
+ * <p>With TLS 1.3, a client finishes its handshake before the server has verified the client's certificate. So the
+ * client may send data and disconnect meanwhile, as a server does when it asks its peer to connect back. At the end of
+ * input, Netty would drop the data that it could not decrypt yet.
  *
- * <p>Owned by the loop of its connection.
+ * <p>Owned by the event loop of its connection.
  */
 final class DelayedEnd extends ChannelInboundHandlerAdapter {
 

@@ -7,10 +7,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.function.Supplier;
 
 /**
- * Lets both kinds of connections in. The first byte decides: TLS begins with 22, and neither a word nor a frame of
- * any length that is allowed does.
+ * Accepts both TLS and plaintext on one port. The first byte decides: TLS begins with 22, and no four-letter command or
+ * frame of a valid length does.
  *
- * <p>Owned by the loop of its connection.
+ * <p>Owned by the event loop of its connection.
  */
 public final class FirstByte extends ChannelInboundHandlerAdapter {
 

@@ -6,10 +6,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
 
 /**
- * Stands before the handler that encrypts until its handshake is done. That handler keeps whatever comes while a handshake is calculated,
- * or waits for that among many others; beyond a limit it is to wait in the memory of who sends it.
+ * Limits the input that reaches the TLS handler before its handshake is complete. That handler buffers all input while
+ * a handshake step runs or is queued. Above the limit, this handler stops reading, so further data stays with the
+ * sender.
  *
- * <p>Owned by the loop of its connection.
+ * <p>Owned by the event loop of its connection.
  */
 final class HandshakeLimit extends ChannelDuplexHandler {
 

@@ -5,13 +5,14 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 
 /**
- * The order in which steps of handshakes are calculated when more come than can be done at once.
+ * Schedules TLS handshake steps when more arrive than can run at once.
  *
- * <p>In the order of arrival a crowd is never served: each second step waits behind the first steps of all, until its client has given up.
- * So a handshake that has begun goes first. Of the others the oldest and the newest take turns: nobody waits for ever, and when the
- * oldest are about to give up, half of the work still goes to clients that have time.
+ * <p>In arrival order, no handshake of a large burst would finish: each second step would wait behind all first steps
+ * until its client timed out. So handshakes in progress go first. Among new handshakes, the queue alternates between
+ * the oldest and the newest. No client starves, and when the oldest clients are about to time out, half of the work
+ * still goes to clients that have time left.
  *
- * <p>Any thread; guarded by itself. It holds at most one step for each connection.
+ * <p>Thread-safe. It holds at most one step per connection.
  */
 final class HandshakeQueue {
 

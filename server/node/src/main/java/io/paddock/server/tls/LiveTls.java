@@ -28,10 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of one kind of connections, with the certificates that are in force: those that could last be read. Any thread may
- * ask; {@link Renewal} alone changes it.
+ * The TLS context for one kind of connection, with the certificates that were last loaded successfully. Any thread may
+ * use it. Only {@link Renewal} changes it.
  *
- * <p>If the stores cannot be loaded at the start, every TLS connection is refused until they can. It never falls back to plaintext.
+ * <p>If the stores cannot be loaded at the start, every TLS connection is refused until they can. It never falls back
+ * to plaintext.
  */
 public final class LiveTls {
 
@@ -167,7 +168,7 @@ public final class LiveTls {
     private String description() {
         List<X509Certificate> own = context.ownCertificates();
         if (own.isEmpty()) {
-            return "a context of " + settings.supplierClass();
+            return "a context supplied by " + settings.supplierClass();
         }
         X509Certificate first = own.get(0);
         return first.getSubjectX500Principal().getName() + " from "

@@ -16,8 +16,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * The server's side of TLS by BoringSSL, which {@code ssl.sslProvider=OPENSSL} asks for. Certificates are still judged by Java, so the
- * keys about trust, names and revocation mean the same. Any thread; the collector frees its native memory after its last connection.
+ * Server-side TLS with BoringSSL, enabled by {@code ssl.sslProvider=OPENSSL}. Java still verifies the certificates, so
+ * the keys for trust, host names and revocation keep their meaning. Any thread. The garbage collector frees the native
+ * memory after the last connection has closed.
  */
 public final class NativeEngines {
 

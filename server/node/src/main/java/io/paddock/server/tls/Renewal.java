@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks every second whether somebody has renewed certificates, and twice a day whether somebody should. A look is a few
- * questions to the file system: notices of changes do not come from every file system, and not through links.
+ * Checks every second for changed certificate files, and twice a day for certificates that expire soon. It polls with a
+ * few file system calls, because change notifications do not work on every file system or through symbolic links.
  *
  * <p>Its thread, {@code paddock-tls-files}, is the only one that changes a {@link LiveTls}.
  */

@@ -10,9 +10,10 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
- * Stands behind the handler that encrypts: a connection without a handshake ends here, and the protocol does not hear of it.
+ * Closes a connection whose TLS handshake failed, and keeps the failure from the protocol's handlers. It follows the
+ * TLS handler in the pipeline.
  *
- * <p>Owned by the loop of its connection.
+ * <p>Owned by the event loop of its connection.
  */
 public final class TlsGuard extends ChannelInboundHandlerAdapter {
 

@@ -1,15 +1,16 @@
 /**
- * The TLS room: encrypts the connections of other rooms, and keeps the certificates for it up to date.
+ * Encrypts the connections of other packages with TLS, and reloads the certificates.
  *
- * <p>{@link LiveTls} is the TLS of one kind of connections (clients, other servers): it makes the handler that encrypts, from
- * what the stores hold now. {@link Renewal} looks for new files and for certificates that will expire. {@link TlsGuard} stands
- * behind the handler that encrypts and keeps failed handshakes from the protocol, {@link FirstByte} lets plain
- * connections through where both are taken, and {@link PlaintextAlert} answers them where they are not. {@link AcceptingHandler} lets a handshake take its turn in the {@link
- * HandshakeQueue}; {@link NativeEngines} encrypt instead of Java's where an operator asks for it.
+ * <p>{@link LiveTls} creates the TLS handlers for one kind of connection (clients or other servers) from the current
+ * stores. {@link Renewal} checks for changed files and expiring certificates. {@link TlsGuard} follows the TLS handler,
+ * and keeps failed handshakes from the protocol. {@link FirstByte} lets plaintext connections through on a port that
+ * accepts both kinds, and {@link PlaintextAlert} responds to them on a TLS-only port. {@link AcceptingHandler} submits
+ * handshake steps to the {@link HandshakeQueue}. {@link NativeEngines} replaces Java's TLS engine if the operator
+ * enables it.
  *
- * <p><b>Owner:</b> none for {@code LiveTls}, which any thread may ask; handlers belong to the loop of their connection. Handshakes
- * are calculated by threads of their own, {@code paddock-tls-clients} and {@code paddock-tls-servers}: one takes about as
- * long as a thousand reads, and members must find each other while clients come in crowds. <b>Uses:</b>
- * {@code metrics}, {@code common.tls}, Netty. <b>Rules:</b> operations, section 5.
+ * <p><b>Owner:</b> none for {@code LiveTls}, which any thread may use. Handlers belong to the event loop of their
+ * connection. Handshakes run on separate threads, {@code paddock-tls-clients} and {@code paddock-tls-servers}: a
+ * handshake takes about as long as 1,000 reads, and servers must be able to connect to each other during a burst of
+ * client connections. <b>Uses:</b> {@code metrics}, {@code common.tls}, Netty. <b>Rules:</b> operations, section 5.
  */
 package io.paddock.server.tls;

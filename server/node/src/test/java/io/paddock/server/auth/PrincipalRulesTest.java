@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What principals are called in permissions: client protocol, section 7.7. */
+/** The mapping of principals to the IDs in ACLs: client protocol, section 7.7. */
 class PrincipalRulesTest {
 
     private static PrincipalRules rules(String text, boolean withHost, boolean withRealm) {

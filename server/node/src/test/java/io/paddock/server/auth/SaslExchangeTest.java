@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What strangers may say while they log in by DIGEST-MD5. */
+/** Invalid input from unauthenticated clients during a DIGEST-MD5 exchange. */
 class SaslExchangeTest {
 
     private static final Pattern NONCE = Pattern.compile("nonce=\"([^\"]*)\"");

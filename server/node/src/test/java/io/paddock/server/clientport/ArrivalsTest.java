@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** On real sockets: how many connections are accepted in a turn is decided by the transport. */
+/** Uses real sockets, because the transport decides how many connections one event-loop iteration accepts. */
 @Timeout(30)
 class ArrivalsTest {
 

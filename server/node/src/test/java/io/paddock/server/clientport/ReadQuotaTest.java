@@ -20,7 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client that sends much at once shares its loop. Bytes go to the pipeline itself here, since {@code writeInbound} would run the next turns too. */
+/**
+ * A client that sends a large burst must share its event loop. These tests pass bytes directly to the pipeline, because
+ * {@code writeInbound} would also run the next loop iterations.
+ */
 class ReadQuotaTest {
 
     // The limits of decision 0032.

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Sockets without end, when no limit on their number is set. */
+/** A flood of sockets when no connection limit is set. */
 class SocketMemoryTest {
 
     @RegisterExtension

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** {@code zoo.cfg}, the member file and {@code myid} as editors save them. */
 class SavedFilesTest {
 
-    /** What an editor makes of a text. */
+    /** One way in which an editor saves a text. */
     enum Form {
         CLEAN(text -> text),
         BYTE_ORDER_MARK(text -> "\u00ef\u00bb\u00bf" + text),

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Invalid TLS values do not end the start. Each is reported with its key, and none weakens a check. */
+/** Invalid TLS values do not prevent the start. Each is reported with its key, and none weakens a check. */
 class TlsConfigTest {
 
     private static final String WORKING = "ssl.context.supplier.class=" + MembersTest.Context.class.getName();

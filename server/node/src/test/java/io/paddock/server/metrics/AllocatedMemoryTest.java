@@ -6,7 +6,7 @@ import java.lang.management.MemoryUsage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What garbage collections tell about allocation. */
+/** Allocation totals are derived from garbage collections. */
 class AllocatedMemoryTest {
 
     @Test

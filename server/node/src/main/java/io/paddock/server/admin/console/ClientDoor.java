@@ -5,11 +5,14 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Lets clients in that have come by another port. Implemented by the runtime; for any thread. */
+/**
+ * Opens client connections for users who reach the server through another port than the client port. Implemented by the
+ * runtime. Any thread.
+ */
 @FunctionalInterface
 public interface ClientDoor {
 
-    /** Told by any thread. */
+    /** Receives the server's frames and the end of the connection. Called by any thread. */
     interface Visitor {
 
         /**

@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Answers what the page asks: {@code live} is its stream of events, the others are questions about the server, the tree, or changes
- * of it. Owned by the thread of the port.
+ * Handles the requests of the console page. {@code live} is the page's event stream. The other requests query the
+ * server, or read or change the tree. Owned by the thread of the port.
  */
 public final class Console implements WebPages {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the connection of a page proves before any login.
+ * The credentials that a page's connection has before the user logs in.
  *
  * @param certificate the client certificate; null if the session gets no identity from one
  * @param identities those that the client port would give the certificate

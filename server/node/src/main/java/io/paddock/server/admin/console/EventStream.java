@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Map;
 
-/** An answer that goes on: server-sent events, until one of both sides has enough. Owned by the thread of the port. */
+/**
+ * A streaming response of server-sent events, which lasts until either side closes it. Owned by the thread of the port.
+ */
 final class EventStream implements Answer {
 
     private final Runnable onGone;

@@ -7,14 +7,16 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.server.admin.BrowserGuard;
 
 /**
- * Lets only the page itself ask, not the other sites that its browser shows. Three things hold together:
+ * Accepts requests only from the console page, and not from other sites in the same browser. A request must pass three
+ * checks:
  *
  * <ol>
- *   <li>Each question carries the header {@link #HEADER}, which another site cannot set without asking first, and that is never
- *       allowed. A browser adds its client certificate to the requests of any site, so the certificate alone opens nothing.
- *   <li>A browser that says where the question comes from has to name this server.
- *   <li>The name by which the server was called is an address or one of its own: else another site could give its own name
- *       our address, and would be the same site.
+ *   <li>It carries the header {@link #HEADER}. Another site cannot set that header without a CORS preflight, which the
+ *       server never approves. A browser adds its client certificate to the requests of any site, so the certificate
+ *       alone grants nothing.
+ *   <li>If the browser sends the origin of the request, the origin must be this server.
+ *   <li>The requested host is an IP address or one of the server's own names. Otherwise another site could point its
+ *       name at this server's address, and would count as the same site.
  * </ol>
  *
  * <p>Any thread.

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A znode as the page reads it. */
+/** Converts a znode to the JSON fields that the page reads. */
 final class NodeFields {
 
     /** What is shown of the data at most. */

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32;
 
-/** What the browser runs: these files and no others, from the class path. Owned by the thread of the port. */
+/** Serves a fixed list of static files from the class path to the browser. Owned by the thread of the port. */
 final class PageFiles {
 
     private static final String SCRIPT = "text/javascript; charset=utf-8";

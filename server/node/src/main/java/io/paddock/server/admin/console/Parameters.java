@@ -4,7 +4,10 @@ import io.paddock.common.Path;
 import java.util.List;
 import java.util.Map;
 
-/** What stands behind the question mark of a request. Each of these throws a {@link Refusal} that says what was expected. */
+/**
+ * The query parameters of a request. For an invalid value, the accessors throw a {@link Refusal} that says what was
+ * expected.
+ */
 record Parameters(Map<String, List<String>> map) {
 
     String text(String name, String fallback) {

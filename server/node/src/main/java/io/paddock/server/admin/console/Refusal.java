@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 
-/** Why a request of a page is not carried out, in words for the one who reads the page. */
+/** The reason why a console request was refused. The message is for the user. */
 final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Raises the numbers of imported znodes. Where that is refused, a transaction advances a counter by creating and deleting a child once per step. */
+/**
+ * Raises the data versions and sequence counters of imported znodes. Where that is refused, a transaction advances a
+ * counter by creating and deleting a child once per step.
+ */
 final class SequenceCounter {
 
     private static final int TRANSACTION_BYTES = 128 << 10;

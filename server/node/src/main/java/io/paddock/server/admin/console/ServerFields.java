@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The server, its ensemble and its clients as the page reads them. Owned by the thread of the port. */
+/**
+ * Converts the state of the server, its ensemble and its clients to the JSON fields that the page reads. Owned by the
+ * thread of the port.
+ */
 final class ServerFields {
 
     /** Pages that ask within this time get the same answer: many of them cost as much as one. */

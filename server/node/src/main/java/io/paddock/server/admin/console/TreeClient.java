@@ -20,12 +20,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * One session with this server: asks, and is answered in the order of the questions. Owned by the thread of the port, which also
- * completes the answers.
+ * One client session with this server. Responses arrive in the order of the requests. Owned by the thread of the port,
+ * which also completes the results.
  */
 final class TreeClient implements Requests {
 
-    /** What a session tells who owns it. */
+    /** Receives the events of a session. */
     interface Listener {
 
         void onOpen(ConnectResponse session);

@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * An open page: its session with the server, and the stream of events that it reads. Whichever ends first takes the other with it.
+ * An open console page, with its client session and its event stream. When either one closes, the other is closed too.
  * Owned by the thread of the port.
  */
 final class Visit implements TreeClient.Listener {

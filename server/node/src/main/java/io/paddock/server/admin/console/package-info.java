@@ -1,18 +1,19 @@
 /**
- * The console: a page for browsers, served by the port of the AdminServer, on which people see and change what the server holds.
+ * The web console, in which users view and change the server's data. The AdminServer's port serves it.
  *
- * <p>Each open page is a {@link Visit}: a client of this server like any other, with a session, permissions and limits, that has
- * come by {@link ClientDoor} and speaks the protocol of clients through {@link TreeClient}. It lasts as long as the stream of
- * events that the page reads. {@link Console} answers the requests, {@link Gate} refuses those that other web sites make, and
- * {@link PageFiles} has what the browser runs: plain files in the resources of this package.
+ * <p>Each open page is a {@link Visit}: an ordinary client of this server, with a session, permissions and limits. It
+ * connects through {@link ClientDoor}, speaks the client protocol through {@link TreeClient}, and lasts as long as the
+ * page's event stream. {@link Console} handles the requests, {@link Gate} refuses requests from other web sites, and
+ * {@link PageFiles} serves the static files in this package's resources.
  *
- * <p>Work on many znodes is streamed by {@link LineStream}: {@link ChildListing}, and {@link Search}, {@link Export} and {@link SubtreePaths} on top
- * of {@link SubtreeWalk}. The server holds one batch at a time. The browser holds and sorts the whole result.
+ * <p>Work on many znodes is streamed by {@link LineStream}: {@link ChildListing}, and {@link Search}, {@link Export}
+ * and {@link SubtreePaths} on top of {@link SubtreeWalk}. The server holds one batch at a time. The browser holds and
+ * sorts the whole result.
  *
- * <p>{@link EnsembleReports} shows what no client may see: history, and the sessions of all servers. It checks {@link Permissions} itself, and asks
- * the other servers through the package {@code members}.
+ * <p>{@link EnsembleReports} shows what no client may see: history, and the sessions of all servers. It checks
+ * {@link Permissions} itself, and asks the other servers through the package {@code members}.
  *
- * <p><b>Owner:</b> the thread of the port. <b>Uses:</b> {@code admin}, {@code admin.http}, {@code admin.history}, {@code admin.sessions},
- * {@code journal}, {@code config}, {@code export}, the protocol, Netty.
+ * <p><b>Owner:</b> the thread of the port. <b>Uses:</b> {@code admin}, {@code admin.http}, {@code admin.history},
+ * {@code admin.sessions}, {@code journal}, {@code config}, {@code export}, the protocol, Netty.
  */
 package io.paddock.server.admin.console;

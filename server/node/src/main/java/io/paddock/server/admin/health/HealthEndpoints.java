@@ -79,7 +79,7 @@ public final class HealthEndpoints implements WebPages {
                     new BytesAnswer(HttpResponseStatus.METHOD_NOT_ALLOWED, Map.of("allow", "GET, HEAD"), new byte[0]));
         } else if (path.equals(METRICS)) {
             if (!scrapes.tryAcquire()) {
-                return CompletableFuture.completedFuture(unavailable(SCRAPES_MAX + " scrapes are waiting already."));
+                return CompletableFuture.completedFuture(unavailable(SCRAPES_MAX + " scrapes are already waiting."));
             }
             return scrape(Set.copyOf(parameters.getOrDefault("name[]", List.of())), channel)
                     .whenCompleteAsync((answer, failure) -> scrapes.release(), port);

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Lets a search rest after each piece of a file, for as long as the piece took. The search then uses at most half of a core and half of the disk's
- * time, and slows down when clients need either. Owned by the searching thread.
+ * Pauses a search after each chunk of a file, for as long as the chunk took. The search then uses at most half of a
+ * core and half of the disk's time, and slows down when clients need either. Owned by the searching thread.
  */
 final class SearchPace implements LongConsumer {
 

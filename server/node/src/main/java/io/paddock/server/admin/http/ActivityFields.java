@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Who does what, as {@code activity} shows it. */
+/** Builds the response fields of the {@code activity} command. */
 public final class ActivityFields {
 
     private static final int GROUPS_MAX = 20;

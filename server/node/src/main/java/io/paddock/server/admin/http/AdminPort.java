@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port of the AdminServer, with a thread of its own. Nobody waits for it at the start, and clients are served without it:
- * if it cannot listen, a warning says why.
+ * The AdminServer's port, which has its own thread. The server does not wait for it at startup, and serves clients
+ * without it. If the port cannot be bound, a warning gives the reason.
  */
 public final class AdminPort {
 

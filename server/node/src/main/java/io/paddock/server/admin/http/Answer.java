@@ -4,7 +4,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Iterator;
 
-/** What goes back for one request. */
+/** The response to one request. */
 public interface Answer {
 
     /**

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.Map;
 
-/** An answer that is in memory. */
+/** A response whose body is a byte array. */
 public final class BytesAnswer implements Answer {
 
     private final HttpResponseStatus status;

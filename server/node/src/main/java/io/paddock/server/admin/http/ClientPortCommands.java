@@ -116,7 +116,7 @@ public final class ClientPortCommands {
                     CompletableFuture.completedFuture(piece)
                             .thenAcceptAsync(rest -> sendPage(text, rest, channel, ended), thread)
                             .exceptionally(failure -> {
-                                LOG.warn("The response to an admin request broke off", failure);
+                                LOG.warn("Sending the response to an admin request failed", failure);
                                 ended.complete(null);
                                 return null;
                             });

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The commands of the AdminServer with their other names (operations, section 10.2), in the order in which they are listed. */
+/** The AdminServer's commands and their aliases (operations, section 10.2), in the order in which they are listed. */
 enum Command {
     CONFIGURATION("conf", "config"),
     CONNECTION_STAT_RESET("crst"),

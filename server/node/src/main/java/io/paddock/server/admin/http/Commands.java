@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs the commands that only ask, or reset a number. What they answer has the keys, types and order of ZooKeeper's: programs
- * read it. May be used by any thread, and waits for those whom it asks.
+ * Runs the commands that only query the server or reset a statistic. Programs parse the responses, so keys, types and
+ * order match ZooKeeper's. Any thread may call it. A call waits for the threads that own the data.
  *
- * @param words say and reset the same things on the client port
+ * @param words the four-letter commands, which report and reset the same values on the client port
  */
 public record Commands(ServerConfig config, Metrics metrics, FourLetterWords words, ServerView server) {
 
@@ -110,7 +110,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
                     SHED_CONNECTIONS,
                     SNAPSHOT,
                     TRANSFER_LEADERSHIP,
-                    UNDRAIN -> throw new IllegalArgumentException(command + " does more than to tell");
+                    UNDRAIN -> throw new IllegalArgumentException(command + " is not a query command");
         }
         return fields;
     }

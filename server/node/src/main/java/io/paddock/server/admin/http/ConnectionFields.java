@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Connections and sessions, as the commands about them show them. */
+/** Builds the response fields of the commands about connections and sessions. */
 final class ConnectionFields {
 
     private ConnectionFields() {}

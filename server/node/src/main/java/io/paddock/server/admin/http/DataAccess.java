@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Everything that the server holds, for those who may have it. Implemented by the runtime; for any thread. */
+/** Gives authorized users access to all of the server's data. Implemented by the runtime. Any thread. */
 public interface DataAccess {
 
     /** The result of an access check. */
@@ -28,7 +28,7 @@ public interface DataAccess {
     /**
      * A snapshot that was written.
      *
-     * @param zxid up to which it shows everything
+     * @param zxid the snapshot contains all transactions up to this zxid
      */
     record Taken(Path file, long zxid) {}
 

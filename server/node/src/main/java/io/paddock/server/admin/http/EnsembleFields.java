@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** The ensemble as the commands about it show it. */
+/** Builds the response fields of the commands about the ensemble. */
 final class EnsembleFields {
 
     private EnsembleFields() {}

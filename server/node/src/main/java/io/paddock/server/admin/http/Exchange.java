@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The conversation on one connection: a request, its answer, the next one. Owned by the thread of the port. */
+/** Handles the HTTP requests of one connection, one at a time and in order. Owned by the thread of the port. */
 final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
@@ -172,7 +172,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException || cause instanceof TimeoutException) {
-            LOG.debug("A connection to the AdminServer is gone: {}", cause.toString());
+            LOG.debug("An AdminServer connection was lost: {}", cause.toString());
             context.close();
         } else if (ended) {
             LOG.warn("Closing an AdminServer connection after an error", cause); // Its last answer may be half sent.

@@ -19,7 +19,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.util.Map;
 
-/** An answer whose body is a file, of which little is in memory at a time. */
+/** A response that streams a file. Only a small part of the file is in memory at a time. */
 record FileAnswer(File file, Map<String, String> headers) implements Answer {
 
     private static final int PIECE_BYTES = 64 << 10;

@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How the port takes TLS (operations, section 10.4).
+ * The TLS setup of an HTTP port (operations, section 10.4).
  *
- * @param plainToo plain requests are answered as well
- * @param portName what log lines call the port
+ * @param plainToo the port also accepts plaintext requests
+ * @param portName the name of the port in log lines
  */
 public record Https(LiveTls tls, boolean plainToo, String portName) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Https.class);
     private static final LogLimiter FAILURES = new LogLimiter(10, " (and %s more since the last line)");
 
-    /** Tells browsers to come by TLS from now on. */
+    /** Adds the {@code Strict-Transport-Security} header, which tells browsers to use only HTTPS. */
     private static final class Strict extends ChannelOutboundHandlerAdapter {
 
         @Override

@@ -13,7 +13,10 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 
-/** Answers as JSON, laid out as ZooKeeper lays them out: people read them too. A long one is taken in pieces, by one thread at a time. */
+/**
+ * Writes responses as JSON. People read them too, so the layout matches ZooKeeper's. A long response is read in chunks,
+ * by one thread at a time.
+ */
 public final class JsonText implements Iterator<String> {
 
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -36,7 +39,7 @@ public final class JsonText implements Iterator<String> {
             }
             begin(fields);
         } catch (IOException e) {
-            throw new UncheckedIOException("memory cannot be written", e);
+            throw new UncheckedIOException("cannot write JSON to a string", e);
         }
     }
 
@@ -75,7 +78,7 @@ public final class JsonText implements Iterator<String> {
                 json.close();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("memory cannot be written", e);
+            throw new UncheckedIOException("cannot write JSON to a string", e);
         }
         String piece = out.toString();
         out.getBuffer().setLength(0);

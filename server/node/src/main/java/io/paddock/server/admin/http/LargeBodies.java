@@ -3,7 +3,7 @@ package io.paddock.server.admin.http;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.List;
 
-/** Puts requests together that bring the data of a znode. All others pass. */
+/** Aggregates the requests whose body contains znode data. Other requests pass through. */
 final class LargeBodies extends WholeRequests {
 
     private final List<WebPages> pages;

@@ -11,8 +11,9 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a connection whose other side may still be sending. A socket that is closed with bytes in it that nobody has read takes
- * back what it was told last: so the rest is read and dropped, until the other side has seen the end, or for a moment.
+ * Closes a connection whose client may still be sending. Closing a socket with unread input resets the connection, and
+ * the client can lose the last response. So this handler discards input until the client closes its side or a short
+ * timeout expires.
  */
 final class LastWord extends ChannelInboundHandlerAdapter {
 

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** JSON that is made while it is sent: a list of millions is never whole in memory. Owned by the thread of the port once it is sent. */
+/**
+ * A JSON response that is generated while it is sent, so that a list of millions of entries is never in memory all at
+ * once. Owned by the thread of the port once sending begins.
+ */
 final class LongAnswer implements Answer {
 
     /** An answer that is no longer goes as one, with its length. */

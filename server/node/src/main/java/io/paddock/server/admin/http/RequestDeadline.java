@@ -6,8 +6,9 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds how long a connection may take until its next request is whole, however many pieces it comes in. One that has sent
- * nothing is closed, one that has begun is told first, by the event {@link #TOO_SLOW}. Owned by the thread of the port.
+ * Limits the time until a connection's next request is complete, however many reads that takes. At the deadline, an
+ * idle connection is closed. For a partial request, the event {@link #TOO_SLOW} lets the server send an error first.
+ * Owned by the thread of the port.
  */
 final class RequestDeadline extends ChannelInboundHandlerAdapter {
 

@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The command {@code restore}: replaces everything that the server holds by a snapshot, for those who may have everything
+ * The {@code restore} command, which replaces all of the server's data with a snapshot. It requires all permissions
  * (operations, section 10.3). Owned by the thread of the port.
  */
 final class RestoreCommand {

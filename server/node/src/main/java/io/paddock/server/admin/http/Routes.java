@@ -28,11 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the command that a request asks for, and its answer. Owned by the thread of the port.
+ * Routes a request to its command, and returns the response. Owned by the thread of the port.
  *
- * @param pages what browsers are shown
- * @param plainRequests told of each one that came without TLS; null if all do
- * @param reports makes them, so that a health check does not wait for the list of all watches
+ * @param pages the handlers of URLs that are not commands
+ * @param plainRequests called for each request without TLS; null if the port has no TLS
+ * @param reports runs the reports, so that a health check does not wait for the list of all watches
  * @param snapshots null on the client port, which transfers no files
  * @param maintenanceThread runs the maintenance commands
  */

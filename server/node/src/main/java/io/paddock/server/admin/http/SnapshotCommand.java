@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The command {@code snapshot}: writes one, and sends it to those who may have everything (operations, section 10.3). Owned by
- * the thread of the port.
+ * The {@code snapshot} command, which writes a snapshot and sends it. It requires all permissions (operations, section
+ * 10.3). Owned by the thread of the port.
  */
 final class SnapshotCommand {
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What {@code server_stats} and {@code stats} tell in numbers. Of one answer. */
+/** Builds the statistics fields of {@code server_stats} and {@code stats}. An instance serves one response. */
 final class StatisticsFields {
 
     private final Metrics metrics;

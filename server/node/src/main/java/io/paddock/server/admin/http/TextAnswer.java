@@ -9,10 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * An answer that is in memory.
+ * A response whose body is a string.
  *
- * @param contentType null for none: browsers then show the list of commands as a page, as they do with ZooKeeper
- * @param headers further ones
+ * @param contentType null to omit the header; browsers then render the list of commands as HTML, as they do with
+ *     ZooKeeper
+ * @param headers additional headers
  */
 record TextAnswer(HttpResponseStatus status, String contentType, String body, Map<String, String> headers)
         implements Answer {

@@ -20,8 +20,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Takes the snapshot of a {@code restore} to the disk as it comes, however large it is. All other requests pass. The connection
- * ends with the answer. Owned by the thread of the port.
+ * Streams the snapshot of a {@code restore} request to disk, whatever its size, and closes the connection after the
+ * response. Other requests pass through. Owned by the thread of the port.
  */
 final class Uploads extends ChannelInboundHandlerAdapter {
 

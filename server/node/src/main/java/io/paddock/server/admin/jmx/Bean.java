@@ -28,8 +28,8 @@ import javax.management.MBeanParameterInfo;
 import javax.management.ReflectionException;
 
 /**
- * An MBean that holds no value: whoever reads an attribute has it asked. Filled by whoever makes it, and not changed once it is
- * registered; then for any thread.
+ * An MBean that stores no values: each read of an attribute calls a supplier. Its creator adds all attributes before
+ * registering it. After that it does not change, and any thread may use it.
  */
 final class Bean implements DynamicMBean {
 

@@ -6,8 +6,8 @@ import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
 /**
- * Where an MBean stands in the tree of them, such as {@code ReplicatedServer_id1, replica.1, Leader}: the names become
- * properties with numbers, from 0 on (operations, section 12).
+ * The position of an MBean in the MBean tree, such as {@code ReplicatedServer_id1, replica.1, Leader}. The names become
+ * numbered key properties, starting at 0 (operations, section 12).
  */
 record BeanPath(List<String> names) {
 
@@ -31,7 +31,7 @@ record BeanPath(List<String> names) {
         try {
             return new ObjectName(text.toString());
         } catch (MalformedObjectNameException impossible) {
-            throw new IllegalStateException("no name for an MBean: " + text, impossible);
+            throw new IllegalStateException("invalid MBean name: " + text, impossible);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.management.ObjectName;
 
-/** The clients of a server that have a session, each as an MBean that is made when somebody asks for it. For any thread. */
+/** Creates an MBean on demand for each client connection that has a session. Any thread. */
 record ClientBeans(ServerView server) {
 
     /** @param place below which they stand; it changes with the role of the server */

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import javax.management.ObjectName;
 
 /**
- * A server of this process as JMX shows it, under the names of ZooKeeper's (operations, section 12). It costs nothing until
- * somebody looks. For any thread.
+ * Exposes a server of this process through JMX, under ZooKeeper's MBean names (operations, section 12). It costs
+ * nothing until a JMX client queries it. Any thread.
  */
 public final class ManagedServer implements AutoCloseable {
 

@@ -22,7 +22,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
-/** What a member tells of its ensemble and of its part in it (operations, section 12). For any thread. */
+/** The MBeans that describe the ensemble and this server's role in it (operations, section 12). Any thread. */
 final class MemberBeans {
 
     /** What a follower shows for the limits of an observer master: it has none of these. */

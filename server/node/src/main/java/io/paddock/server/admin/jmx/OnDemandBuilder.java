@@ -6,8 +6,8 @@ import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
 
 /**
- * Makes the MBean server of this process when somebody asks for it for the first time, which most processes never see. To make it at
- * each start would take some 150 ms of work and 9 MB.
+ * Creates the MBean server of this process on first use. Most processes never use it, and creating it at each start
+ * would cost about 150 ms and 9 MB.
  */
 public final class OnDemandBuilder extends MBeanServerBuilder {
 

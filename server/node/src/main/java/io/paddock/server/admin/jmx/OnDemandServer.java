@@ -19,9 +19,9 @@ import javax.management.MBeanServerDelegate;
 import javax.management.ObjectName;
 
 /**
- * An MBean server that shows more than is registered in it: connections, of which there may be tens of thousands.
- * Their MBeans exist while a question about them is answered, in an MBean server of its own that is made for this question, so that
- * each method means the same for them as for any other. For any thread.
+ * An MBean server that also shows the MBeans of connections without registering them, because there can be tens of
+ * thousands. Those MBeans exist only during a call that concerns them. They are put into a temporary MBean server for
+ * that call, so each method treats them like any other MBean. Any thread.
  */
 final class OnDemandServer implements InvocationHandler {
 

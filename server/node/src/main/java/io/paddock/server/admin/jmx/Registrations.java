@@ -14,10 +14,10 @@ import javax.management.ObjectName;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the servers of this process and its MBean servers together, whichever came first. There is no MBean server until
- * somebody asks for one: nothing is done before, and none is made here, which would cost each start more than all the rest of this.
+ * Registers the servers of this process with its MBean servers, whichever was created first. This class does nothing
+ * until an MBean server exists. It never creates one, because that would cost each start more than all other JMX work.
  *
- * <p>If two servers have the same name, the one that came first is shown, and the other when that one has ended. For any
+ * <p>If two servers have the same name, JMX shows the first one, and shows the second after the first has stopped. Any
  * thread.
  */
 final class Registrations {

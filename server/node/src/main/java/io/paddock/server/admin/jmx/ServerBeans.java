@@ -10,7 +10,10 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.util.function.LongSupplier;
 
-/** What every server tells that serves, alone or in whatever role (operations, section 12). For any thread. */
+/**
+ * The MBeans that every serving server has, whether standalone or in any role of an ensemble (operations, section 12).
+ * Any thread.
+ */
 final class ServerBeans {
 
     private final ServerConfig config;
@@ -23,7 +26,7 @@ final class ServerBeans {
     private final Count remoteWithoutTls;
     private final Count localWithoutTls;
 
-    /** What is counted since the start, as it is shown after somebody has begun to count anew here. */
+    /** Shows how much a counter has grown since its last reset through JMX. */
     private static final class Count {
 
         private final LongSupplier sinceStart;

@@ -2,14 +2,17 @@ package io.paddock.server.config.keys;
 
 import java.util.List;
 
-/** The keys that stand behind each prefix of TLS (operations, section 5.1). Their defaults are those of {@code TlsSettings}. */
+/** The keys under each TLS prefix (operations, section 5.1). {@code TlsSettings} defines their defaults. */
 public final class TlsKeys {
 
     public static final String CLIENTS = "ssl.";
     public static final String SERVERS = "ssl.quorum.";
     public static final String METRICS = "metricsProvider.ssl.";
 
-    /** What follows a prefix. docs/operations/reference.md is generated from the constants and their comments. */
+    /**
+     * The part of a key after the prefix. docs/operations/reference.md is generated from the constants and their
+     * comments.
+     */
     public enum Option {
         // ### TLS stores and protocols
         // Keys after {@code ssl.} are for client connections. Keys after {@code ssl.quorum.} are for connections

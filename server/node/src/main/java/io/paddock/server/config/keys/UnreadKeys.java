@@ -5,8 +5,8 @@ import io.paddock.server.config.keys.Key.Scope;
 import java.util.List;
 
 /**
- * Keys of the original that this server knows and does not read, each with what it says there. Who sets one to something else than
- * its default is told ({@code Ineffective}).
+ * The ZooKeeper keys that Paddock recognizes but ignores, each with its meaning in ZooKeeper. {@code Ineffective}
+ * reports such a key if its value is not the default.
  */
 final class UnreadKeys {
 

@@ -22,9 +22,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The files in which a server remembers members that change while it runs (specification, quorum protocol 15.6):
- * {@code zoo.cfg.dynamic.<version>} has those in force, {@code zoo.cfg} names that file, and {@code zoo.cfg.dynamic.next} has those
- * that are proposed. Each is replaced as a whole, and is on disk when a method returns.
+ * The files in which a server stores membership changes (specification, quorum protocol 15.6).
+ * {@code zoo.cfg.dynamic.<version>} has the current members, {@code zoo.cfg} names that file, and
+ * {@code zoo.cfg.dynamic.next} has the proposed members. Each file is replaced atomically, and is on disk when a method
+ * returns.
  *
  * <p>Owned by the replica thread.
  */

@@ -3,7 +3,9 @@ package io.paddock.server.config.parse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A configuration file as operators may see it: everything but the values of keys with secrets, commented out or not. */
+/**
+ * Redacts a configuration file for operators. It hides the values of secret keys, even in lines that are commented out.
+ */
 public final class ShownText {
 
     private static final String COMMENT_SIGNS = "(?m)^[ \t\f]*[#!][#! \t\f]*";

@@ -6,14 +6,14 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * A step of a login between servers: magic number int64, status int32, token buffer (quorum protocol, section 4.8).
+ * A SASL packet between servers: magic number int64, status int32, token buffer (quorum protocol, section 4.8).
  *
  * @param token empty if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
 record AuthPacket(Status status, byte[] token) {
 
-    /** How far the login is, as the one sees it who sends this. */
+    /** The state of the authentication, as the sender of the packet sees it. */
     enum Status {
         IN_PROGRESS(0),
         SUCCESS(1),

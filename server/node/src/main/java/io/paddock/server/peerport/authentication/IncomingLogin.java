@@ -16,10 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands before whoever serves an accepted connection: lets only those through who have logged in or, where this server does not
- * insist, who begin with something else. Then it goes out of the way and fires {@link #PASSED} (quorum protocol, section 4.8).
+ * Authenticates an accepted connection before the protocol's handler sees it. A connection passes if it authenticates,
+ * or if SASL is optional and the connection does not begin with SASL. This handler then removes itself and fires
+ * {@link #PASSED} (quorum protocol, section 4.8).
  *
- * <p>Owned by the event loop. How long it may take is the business of {@code Strangers}.
+ * <p>Owned by the event loop. {@code Strangers} enforces the timeout.
  */
 public final class IncomingLogin extends ChannelInboundHandlerAdapter {
 
@@ -140,7 +141,7 @@ public final class IncomingLogin extends ChannelInboundHandlerAdapter {
         send(status, answer);
         context.channel().config().setAutoRead(true);
         if (complete) {
-            LOG.debug("{} has logged in as {}", context.channel().remoteAddress(), SaslFailure.shown(exchange.id()));
+            LOG.debug("{} authenticated as {}", context.channel().remoteAddress(), SaslFailure.shown(exchange.id()));
             pass();
         }
     }

@@ -7,10 +7,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 
-/** Takes steps of logins on a thread that may wait, and tells of them on the loop. Owned by the event loop. */
+/**
+ * Runs SASL steps on a thread that may block, and delivers their results on the event loop. Owned by the event loop.
+ */
 public final class LoginHelpers {
 
-    /** What may wait, for a KDC above all. */
+    /** A step that may block, mainly on a KDC. */
     interface Step<T> {
         T take() throws SaslException;
     }

@@ -15,8 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Lets in who shows a certificate for a host of the member list: that of a client makes no server, though the same authority
- * has signed it (hazard H39). A host may be listed by name and certified by address, or the other way round. Any thread.
+ * Accepts a server only if its certificate is for a host in the member list. So a client cannot pose as a server, even
+ * if the same CA signed its certificate (hazard H39). A host may be listed by name and certified by address, or the
+ * other way round. Any thread.
  */
 public final class MemberCertificates implements PeerCheck {
 

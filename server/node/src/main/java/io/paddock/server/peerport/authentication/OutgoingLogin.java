@@ -11,8 +11,8 @@ import io.paddock.server.peerport.transport.Collected;
 import io.paddock.server.peerport.transport.Dialler;
 
 /**
- * Logs this server in on a connection that it has made, then goes out of the way (quorum protocol, section 4.8). Owned by the event
- * loop.
+ * Authenticates this server on an outgoing connection, and then removes itself from the pipeline (quorum protocol,
+ * section 4.8). Owned by the event loop.
  */
 public final class OutgoingLogin extends ChannelInboundHandlerAdapter {
 

@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sockets of the election port. One of them is enough to take part: a member has several addresses so that it can do without a network. The others are
- * tried for as long as they are wanted.
+ * The listening sockets of the election port. One bound socket is enough to take part in elections, because a server
+ * has several addresses in order to survive the loss of a network. The other addresses are retried for as long as they
+ * are configured.
  *
- * <p>Owned by the event loop, but for {@link #open} and the first {@link #want}.
+ * <p>Owned by the event loop, except for {@link #open} and the first {@link #want}.
  */
 final class ElectionListeners {
 

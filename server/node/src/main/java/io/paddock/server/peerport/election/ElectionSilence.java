@@ -1,10 +1,12 @@
 package io.paddock.server.peerport.election;
 
 /**
- * Whether an election connection leaves questions unanswered for so long that another one is to be tried (hazard H27).
+ * Decides when an election connection has gone without a response for so long that the server should try a new
+ * connection (hazard H27).
  *
- * <p>Between two elections it carries nothing, for weeks. A firewall may have forgotten it since, or its network may have failed while another address of the peer
- * works. So one that was idle has to answer soon. One that is new, or in use, has time: a server that agrees says nothing.
+ * <p>Between two elections, a connection can be idle for weeks. A firewall may have dropped it meanwhile, or its
+ * network may have failed while another address of the peer works. So a connection that was idle gets a short timeout.
+ * A new or active connection gets a long timeout, because a server that agrees with a vote does not respond.
  *
  * <p>Owned by the event loop. Times are monotonic milliseconds.
  */

@@ -1,9 +1,12 @@
 package io.paddock.server.peerport.election;
 
 /**
- * How long a knock is left to be answered before the next. A proxy may take longer to pass a new connection on than the peer holds one for young: then each
- * knock replaces the connection that an earlier one has asked for, before a vote is through. So the time doubles with each connection on which nothing was
- * heard. While none comes, as when the peer cannot dial yet, it stays short.
+ * The backoff between two knocks. A knock is a short connection that asks the peer to connect back.
+ *
+ * <p>A proxy may take longer to forward a new connection than the peer treats a connection as new. Each knock would
+ * then replace the connection that an earlier knock requested, before any vote arrives. So the delay doubles with each
+ * connection that delivered nothing. It stays short while no connection arrives, for example while the peer cannot
+ * connect yet.
  *
  * <p>Owned by the event loop.
  */

@@ -18,15 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the names of members stand for. Each is looked up anew whenever it is asked for, by a helper, as that may take long. While the name service does not
- * answer, a name means what it meant last: an ensemble has to outlast that service, which may depend on it. A name of which the service says that it is
- * unknown means nothing, for its address may have been given to a server of another ensemble; unless its member is known to be there still.
+ * Resolves the host names of the servers. Each request looks the name up again, on a helper thread because DNS can be
+ * slow.
+ *
+ * <p>While DNS does not respond, a name keeps its last known addresses: the ensemble must survive a DNS outage, and DNS
+ * may itself depend on the ensemble. If DNS reports a name as unknown, the lookup fails, because the old address may
+ * now belong to a server of another ensemble. The exception is a server that is known to be still at that address.
  *
  * <p>Owned by the event loop.
  */
 public final class MemberNames {
 
-    /** As {@link InetAddress#getAllByName}. */
+    /** Resolves a host name as {@link InetAddress#getAllByName} does. */
     public interface NameService {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
@@ -195,7 +198,7 @@ public final class MemberNames {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException closed) {
-            LOG.trace("The port is closed: nobody waits for a name");
+            LOG.trace("Dropping a DNS result, because the port is closed");
         }
     }
 }

@@ -6,19 +6,21 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /**
- * The threads that pass snapshots and old transactions between links and the disk. Who finds none waits for one. Any thread.
+ * The thread pools that transfer snapshots and old transactions between connections and the disk. A transfer waits if
+ * no thread is free. Any thread.
  *
- * <p>Observers may come by the hundred and on slow lines. So a quorum does not wait behind them, nor does one that lacks a part of the log
- * wait behind those that are sent the tree.
+ * <p>There can be hundreds of observers, on slow networks. So voters never queue behind observers, and an observer that
+ * needs only a part of the log never queues behind observers that need a snapshot.
  */
 public final class CatchUpHelpers {
 
     /**
-     * Where one kind of learner is served.
+     * The executors for one kind of learner.
      *
-     * @param logs looks whether the log has what it lacks, and sends that
-     * @param searches a permit for each that looks. That takes a core and has a deadline: if all looked at once, none would meet it
-     * @param trees sends the tree otherwise
+     * @param logs searches the log for the transactions that the learner is missing, and sends them
+     * @param searches one permit per search. A search occupies a core and has a deadline, which all searches would miss
+     *     if they ran at once
+     * @param trees sends a snapshot if the log cannot be used
      */
     record Lane(Executor logs, Semaphore searches, Executor trees) {}
 

@@ -7,11 +7,12 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * A kind of port that learners come to. Both kinds speak the same protocol, with the same logins and encryption.
+ * A port that learners connect to: the quorum port or the observer master port. Both use the same protocol,
+ * authentication and encryption.
  *
- * @param name for the log, at the beginning of a sentence
- * @param where a peer has it
- * @param key of the configuration that sets it for a peer
+ * @param name the capitalized name, for the log
+ * @param where returns a server's addresses for this port
+ * @param key returns the configuration key that sets this port for a server
  */
 public record LearnerPort(String name, Function<Peer, List<Endpoint>> where, Function<Peer, String> key) {
 

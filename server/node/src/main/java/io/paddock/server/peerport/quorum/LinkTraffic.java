@@ -3,7 +3,7 @@ package io.paddock.server.peerport.quorum;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 
-/** Counts the packets of one link for operators, as ZooKeeper does. Owned by the event loop. */
+/** Counts the packets of one connection for operators, as ZooKeeper does. Owned by the event loop. */
 final class LinkTraffic {
 
     private static final long NONE = -1;

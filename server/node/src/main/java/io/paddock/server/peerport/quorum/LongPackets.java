@@ -3,8 +3,8 @@ package io.paddock.server.peerport.quorum;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * The long packets that one link has queued. The longest does not count toward the link's limit. Otherwise one request could close the link, and
- * would do so again after each reconnect. Thread-safe.
+ * The long packets that one connection has queued. The longest does not count toward the connection's limit. Otherwise
+ * one request could close the connection, and would do so again after each reconnect. Thread-safe.
  */
 final class LongPackets {
 

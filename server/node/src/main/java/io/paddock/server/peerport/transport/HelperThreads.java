@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Pools for work that may wait. They have threads only while they have work, and any number of tasks may wait for one. */
+/** Creates thread pools for blocking work. A pool has threads only while it has work, and its queue is unbounded. */
 public final class HelperThreads {
 
     private static final int IDLE_THREAD_S = 10;

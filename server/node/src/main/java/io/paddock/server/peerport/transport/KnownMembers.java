@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Who is a member, and where: those in force and those that are proposed, who have to be reached too. Changed on the thread of the
- * ports, and read by it.
+ * The current and the proposed members, with their addresses. This server must be able to reach both. Accessed only by
+ * the thread of the ports.
  */
 public final class KnownMembers {
 

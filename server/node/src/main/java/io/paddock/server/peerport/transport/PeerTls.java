@@ -10,10 +10,10 @@ import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
 /**
- * How connections between servers are encrypted (specification, quorum protocol 4.9).
+ * The TLS setup of connections between servers (specification, quorum protocol 4.9).
  *
- * @param dials those that this server makes are encrypted; those that it accepts may be in any case
- * @param plainToo those without encryption are accepted as well
+ * @param dials outgoing connections use TLS; incoming connections may use it in either case
+ * @param plainToo this server also accepts plaintext connections
  */
 public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
 

@@ -19,11 +19,11 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Gives the events of a step to Logback's appenders together. One by one each would cost a walk over the stack for its caller and a system
- * call: four times what its write costs the server. Levels, filters, patterns and files are those that the operator has configured, and all
- * lines are written or queued when it returns.
+ * Passes the audit events of a step to Logback's appenders in a batch. Logged singly, each event would cost a stack
+ * walk to find its caller and a system call, which is four times the cost of the audited write. The operator's levels,
+ * filters, patterns and files still apply. All lines are written or queued when the call returns.
  *
- * <p>Loaded only where Logback is the log. Any thread.
+ * <p>Loaded only if Logback is the logging backend. Any thread.
  */
 final class LogbackBatches {
 

@@ -1,6 +1,7 @@
 /**
- * The audit room: what clients and operators did, in the lines and words of ZooKeeper's audit log.
+ * The audit log, which records the actions of clients and operators in ZooKeeper's format.
  *
- * <p>{@link AuditTrail} collects the events of a step, {@link AuditLog} writes them, by {@code LogbackBatches} where it can. <b>Uses:</b> {@code logging}.
+ * <p>{@link AuditTrail} collects the events of a step. {@link AuditLog} writes them, through {@code LogbackBatches}
+ * where possible. <b>Uses:</b> {@code logging}.
  */
 package io.paddock.server.runtime.audit;

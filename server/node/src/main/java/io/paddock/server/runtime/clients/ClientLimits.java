@@ -35,8 +35,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What the configuration lets clients take (server semantics, section 12). Numbers of requests are divided among the event
- * loops, so that no request touches anything that loops share; connect requests and large requests are counted over all.
+ * The configured limits on clients (server semantics, section 12). Limits on the number of requests are divided among
+ * the event loops, so that an ordinary request touches no shared state. Connect requests and large requests are counted
+ * across all loops.
  */
 final class ClientLimits {
 

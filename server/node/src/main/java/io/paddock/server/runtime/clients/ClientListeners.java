@@ -17,10 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sockets at which clients are accepted, without TLS and with it. They change together or not at all, since one may get the
- * number that the other gives up. Connections outlive the socket that accepted them.
+ * The listening sockets for clients, plaintext and TLS. They change together or not at all, because one may take over
+ * the port number of the other. Connections outlive the socket that accepted them.
  *
- * <p>Guarded by itself: start, end and reconfigurations come from different threads. Changes wait for the event loops.
+ * <p>Synchronized, because start, stop and reconfigurations run on different threads. A change waits for the event
+ * loops.
  */
 public final class ClientListeners {
 
@@ -49,7 +50,7 @@ public final class ClientListeners {
         }
     }
 
-    /** Either address is null for nowhere. */
+    /** A change of a listener's address. A null address means that the listener is closed. */
     private record Move(Listener listener, InetSocketAddress from, InetSocketAddress to) {}
 
     private final Listener plain;

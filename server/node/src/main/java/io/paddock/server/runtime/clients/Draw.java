@@ -3,9 +3,9 @@ package io.paddock.server.runtime.clients;
 import java.util.SplittableRandom;
 
 /**
- * Draws from a stream of amounts, each unit with the same chance, so that what is drawn has the shares of the whole: who sends
- * half of all bytes has half of what is drawn by bytes. It draws some {@link #PER_SECOND} times a second, however much passes, and
- * everything while less than that passes. Owned by one event loop.
+ * Samples a stream of amounts so that each unit has the same probability. A client that sends half of all bytes
+ * therefore gets half of the weight in the samples by bytes. It takes about {@link #PER_SECOND} samples per second at
+ * any load, and samples everything below that rate. Owned by one event loop.
  */
 final class Draw {
 

@@ -16,7 +16,9 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts what limits do to clients, and tells the operator what asks for a decision. Owned by one event loop. */
+/**
+ * Counts how often limits affect clients, and logs the cases that an operator should act on. Owned by one event loop.
+ */
 final class LimitReports implements LimitListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(LimitReports.class);

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who asks one event loop for what: samples of the last minute, drawn by requests, bytes and time, and the requests that took
- * long. A request costs a few additions; memory is bounded, whatever clients do. Owned by the loop.
+ * Records the client activity of one event loop: the slow requests, and samples of the last minute weighted by
+ * requests, bytes and time. A request costs a few additions, and memory is bounded whatever clients do. Owned by the
+ * loop.
  */
 final class LoopActivity {
 
@@ -41,7 +42,11 @@ final class LoopActivity {
     /** A longer path is kept as its nearest parent that is shorter. */
     private static final int PATH_BYTES_MAX = 512;
 
-    /** @param amount for how much it stands */
+    /**
+     * A sampled request.
+     *
+     * @param amount the weight of the sample
+     */
     private record Drawn(long amount, long atNanos, Asked asked) {}
 
     private final LogLimiter warning = new LogLimiter();

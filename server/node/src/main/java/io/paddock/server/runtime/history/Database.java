@@ -47,9 +47,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a server has on disk, with the threads that write it. Who assembles the server calls {@link #load}, {@link
- * #prepare}, {@link #start} and {@link #stop}, each once and in this order; {@code stop} also if one of the others has
- * failed.
+ * A server's files, and the threads that write them. The thread that assembles the server calls {@link #load},
+ * {@link #prepare}, {@link #start} and {@link #stop}, each once and in this order. It must call {@code stop} even if an
+ * earlier call has failed.
  */
 public final class Database {
 

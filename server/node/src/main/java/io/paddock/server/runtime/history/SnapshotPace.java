@@ -5,8 +5,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Lets one snapshot give way to the log. A force of the log waits for the piece of the snapshot that the disk is busy with. So while there
- * is time, a piece is about what the disk writes during one force, and after each the thread leaves disk and processor to others.
+ * Throttles the writing of one snapshot in favor of the transaction log. An fsync of the log waits for the snapshot
+ * chunk that the disk is writing. So unless the snapshot is urgent, a chunk is about as much as the disk writes during
+ * one fsync, and the thread pauses after each chunk to free the disk and the CPU.
  *
  * <p>Owned by the snapshot thread.
  */

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that writes snapshots, one at a time, and removes what they made superfluous. A snapshot that fails loses
- * nothing: the log holds the same transactions, and the schedule asks for another.
+ * The thread that writes snapshots, one at a time, and purges the files that they make obsolete. A failed snapshot
+ * loses no data: the log holds the same transactions, and the schedule requests another snapshot.
  */
 public final class SnapshotThread {
 

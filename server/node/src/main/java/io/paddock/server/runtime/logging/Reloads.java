@@ -3,7 +3,10 @@ package io.paddock.server.runtime.logging;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.core.spi.ConfigurationEvent;
 
-/** Logback forgets all changes to its loggers and appenders when it reloads its configuration. */
+/**
+ * Applies a change again after Logback reloads its configuration, which discards all changes to its loggers and
+ * appenders.
+ */
 public final class Reloads {
 
     private Reloads() {}

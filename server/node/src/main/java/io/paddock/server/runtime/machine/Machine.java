@@ -6,12 +6,12 @@ import io.paddock.server.storage.FileDisk;
 import java.util.function.Consumer;
 
 /**
- * What a server takes from the machine that it runs on.
+ * The disk, the clock and the network hooks that a server uses.
  *
- * @param disk where logs and snapshots are
- * @param clock by which clients and znodes grow old
- * @param clientWires is given each connection of a client, on its loop, before anything is read of it
- * @param memberWires the same for connections to and from other members
+ * @param disk stores the transaction logs and snapshots
+ * @param clock the clock for sessions and znodes
+ * @param clientWires called with each client connection, on its event loop, before the first read
+ * @param memberWires the same for connections to and from other servers
  */
 public record Machine(Disk disk, ServerClock clock, Consumer<Channel> clientWires, Consumer<Channel> memberWires) {
 

@@ -4,8 +4,8 @@ import io.paddock.server.session.connection.ShardClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time by which clients and znodes grow old: sessions, TTLs, containers, and what a {@code Stat} shows. The health
- * checks measure stalls by it too. Members of an ensemble watch each other by the machine's own time, whatever this one does. Any thread.
+ * The clock for sessions, TTLs, containers and the times in a {@code Stat}. The health checks also use it to measure
+ * stalls. Timeouts between the servers of an ensemble always use the machine's real clock. Any thread.
  */
 public interface ServerClock extends ShardClock {
 

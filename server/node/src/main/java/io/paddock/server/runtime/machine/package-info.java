@@ -1,7 +1,7 @@
 /**
- * What a server takes from the machine that it runs on: the disk, the time, the network. A server process has the real ones. A
- * program that runs a server in itself may give it others, which is how tests make an hour pass, a disk fail or a connection break.
+ * The disk, the clock and the network that a server uses. A server process uses the real ones. A program that embeds a
+ * server may replace them, which is how tests skip an hour, fail a disk or break a connection.
  *
- * <p><b>Uses:</b> {@code storage}, for what a disk is.
+ * <p><b>Uses:</b> {@code storage}, for the disk interface.
  */
 package io.paddock.server.runtime.machine;

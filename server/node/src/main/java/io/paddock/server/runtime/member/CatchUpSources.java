@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * What a learner is sent that lacks more than is kept in memory: transactions from the log where they are worth it, else the tree
- * (decisions 0011 and 0037). Immutable; each source is owned by the helper of its link.
+ * Supplies the data for a learner that is missing more transactions than are kept in memory. The learner gets
+ * transactions from the log where that pays off, and otherwise a snapshot (decisions 0011 and 0037). Immutable. Each
+ * source is owned by the helper thread of its connection.
  */
 final class CatchUpSources {
 
@@ -106,7 +107,7 @@ final class CatchUpSources {
 
             @Override
             public void writeTo(OutputStream out) {
-                throw new IllegalStateException("a part of the log has no tree");
+                throw new IllegalStateException("a partial log transfer has no snapshot");
             }
 
             @Override

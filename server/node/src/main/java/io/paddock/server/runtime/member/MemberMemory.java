@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members of the ensemble as they are now: written to the files that the next start reads, and told to operators.
+ * Holds the current members of the ensemble, writes them to the files that the next start reads, and reports them to
+ * operators.
  *
- * <p>A leader whose own line says 0.0.0.0 may spread that line, if it is ZooKeeper or an earlier release. This server then keeps the
- * host that it knew for that member, because it needs the host to connect and to check certificates.
+ * <p>A leader whose own line says 0.0.0.0 may spread that line, if it is ZooKeeper or an earlier release. This server
+ * then keeps the host that it knew for that member, because it needs the host to connect and to check certificates.
  *
  * <p>Changed by the replica thread.
  */

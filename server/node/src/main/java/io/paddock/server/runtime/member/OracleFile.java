@@ -10,9 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The oracle as a file: yes if it begins with {@code 1}, and no in every other case. Each new answer is a line in the log.
+ * Reads the quorum oracle from a file. The result is true only if the file begins with {@code 1}. Each change of the
+ * result is logged.
  *
- * <p>Owned by the replica thread, which waits for the file only when it has no quorum to work with.
+ * <p>Owned by the replica thread, which blocks on the file only while it has no quorum.
  */
 final class OracleFile implements BooleanSupplier {
 

@@ -9,7 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 /**
- * Opens, moves and closes the ports for clients when the line of this member changes, so that they are what a restart would make them.
+ * Opens, moves and closes the client ports when this server's {@code server.N} line changes, so that the ports are the
+ * same as after a restart.
  *
  * <p>Owned by the replica thread.
  */

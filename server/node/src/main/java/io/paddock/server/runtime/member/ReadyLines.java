@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lines in ZooKeeper's words that containers and test suites wait for before they connect. So each is written when what it
- * stands for is true, and not before. Owned by the thread that lets clients in.
+ * Logs the ZooKeeper messages that containers and test suites wait for before they connect. Each message is therefore
+ * logged only once it is true. Owned by the thread that admits clients.
  */
 final class ReadyLines {
 

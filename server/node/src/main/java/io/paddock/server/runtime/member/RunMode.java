@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** How a server runs: alone, or as a member of an ensemble. */
+/** How a server runs: standalone, or as a member of an ensemble. */
 public interface RunMode {
 
     /** For the connections to the other members, which the replica thread drives; null for a server that is alone. */

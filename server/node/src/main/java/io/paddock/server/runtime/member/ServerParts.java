@@ -13,10 +13,10 @@ import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 
 /**
- * What every server is made of, however it runs.
+ * The components that a server has in every run mode.
  *
- * @param peerLoop as {@link RunMode#peerLoop} has made it
- * @param onFailure told when the server cannot go on
+ * @param peerLoop the result of {@link RunMode#peerLoop}
+ * @param onFailure called after a fatal error
  */
 public record ServerParts(
         ServerConfig config,

@@ -14,7 +14,7 @@ import io.paddock.server.zab.wire.Proposal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A server that is alone: it serves from its start to its end. */
+/** A standalone server, which serves clients from its start until it stops. */
 final class Standalone implements RunMode {
 
     private static final Logger LOG = LoggerFactory.getLogger(Standalone.class);

@@ -4,7 +4,8 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.tree.Tree;
 
 /**
- * How much of the heap is there for transactions that wait for the disk: half of what trees, their captures and clients leave (decision 0031).
+ * The heap budget for transactions that wait for the disk: half of the heap that trees, tree captures and clients leave
+ * free (decision 0031).
  *
  * <p>Owned by the replica thread.
  */

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Judges the console's users by the tree's ACLs. Any thread.
+ * Authorizes the console's users by the tree's ACLs. Any thread.
  *
  * @param superDigest {@code user:hash} of the super user, or null
  */

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** All by which operators ask a server, as far as it is configured. Called by who assembles the server. */
+/** Starts and stops the configured admin and monitoring interfaces. Called by the thread that assembles the server. */
 public final class Monitoring {
 
     private final ServerConfig config;

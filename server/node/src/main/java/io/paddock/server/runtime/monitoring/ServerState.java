@@ -50,7 +50,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What operators may see of a running server: each question is asked where its answer is owned. Any thread. */
+/** Implements the operators' view of a running server. Each query runs on the thread that owns the data. Any thread. */
 final class ServerState implements ServerView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerState.class);
@@ -341,7 +341,7 @@ final class ServerState implements ServerView {
         return holdings;
     }
 
-    /** Paths of one session: how many they are, and some of them. */
+    /** The number of a session's paths, and some of those paths. */
     private record Held(int count, Collection<Path> some) {
         List<String> texts() {
             return some.stream().map(Path::toString).toList();

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The lists of all watches that are on their way to operators. Together they take a third of the heap at most. Any thread. */
+/**
+ * Builds the lists of all watches for operators. The lists in flight together use at most a third of the heap. Any
+ * thread.
+ */
 final class WatchLists {
 
     private final long bytesMax;

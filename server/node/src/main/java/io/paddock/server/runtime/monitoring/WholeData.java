@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Lets the AdminServer take everything that the server holds, on behalf of those who may. It treats the sender of an HTTP request as the
- * client ports would. Any thread.
+ * Gives the AdminServer access to all of the server's data, on behalf of authorized users. It treats the sender of an
+ * HTTP request as the client ports would. Any thread.
  */
 final class WholeData implements DataAccess {
 

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers four-letter words on a thread of its own, which may wait for the owners of what is asked. Reports have another one, as have the lists of
- * connections, and what asks nobody needs none: a health check does not wait for the list of all watches.
+ * Runs four-letter commands on a separate thread, which may wait for the threads that own the data. Reports and
+ * connection lists each have another thread, and a command that needs no other thread runs on the caller's. So a health
+ * check does not wait for the list of all watches.
  */
 final class WordThread implements WordPort {
 

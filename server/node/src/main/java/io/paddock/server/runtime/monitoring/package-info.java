@@ -1,13 +1,15 @@
 /**
- * The monitoring room: what operators see of a running server, and how they ask it.
+ * Connects a running server to the admin and monitoring interfaces.
  *
- * <p>{@link Monitoring} opens and closes it all. {@link ServerState} asks each question where its answer is owned,
- * {@link WordThread} answers four-letter words with it, {@link Gauges} shows it as metrics, {@link WholeData} lets the
- * AdminServer take all data, {@link WatchLists} keeps lists of watches within their share of the heap. {@link ReplicaReports} tells logs and metrics what the replica does, {@link PauseMonitor}
- * that the process stood still. What is measured of one thing alone is in the room of that thing.
+ * <p>{@link Monitoring} starts and stops them. {@link ServerState} runs each query on the thread that owns the data.
+ * {@link WordThread} uses it for four-letter commands, and {@link Gauges} for metrics. {@link WholeData} gives the
+ * AdminServer access to all data, and {@link WatchLists} keeps lists of watches within their heap budget.
+ * {@link ReplicaReports} turns the replica's events into log lines and metrics, and {@link PauseMonitor} does so for
+ * process pauses. Measurements of a single component are in that component's package.
  *
  * <p>{@link SpaceLog} warns of a tree that nears its limit. {@link LargestSubtrees} finds what fills the tree.
  *
- * <p><b>Uses:</b> every part of the runtime room but the assembly and {@code rehearsal}.
+ * <p><b>Uses:</b> every subpackage of {@code runtime} except {@code rehearsal}, but not the assembly in {@code runtime}
+ * itself.
  */
 package io.paddock.server.runtime.monitoring;

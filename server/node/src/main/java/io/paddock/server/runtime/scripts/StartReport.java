@@ -37,7 +37,7 @@ public final class StartReport {
         try {
             Files.writeString(file, port + "\n" + console + "\n", StandardOpenOption.WRITE);
         } catch (IOException e) {
-            LOG.debug("No script waits for the start report: {}", e.toString());
+            LOG.debug("Cannot write the start report; the script may have exited: {}", e.toString());
         }
     }
 }

@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who may do what, and who somebody is, by the configuration.
+ * The configured authentication and authorization of clients.
  *
- * @param failures how many clients have failed to prove who they are
- * @param missingSchemes by which clients must authenticate, and cannot: none of them could ever send a request
+ * @param failures the number of failed authentications
+ * @param missingSchemes the schemes that are enforced but unavailable, so that no client could ever send a request
  */
 public record Access(
         AccessRules rules,
@@ -60,7 +60,7 @@ public record Access(
                 missingSchemes);
     }
 
-    /** The auth room behind the interface that the session room knows. */
+    /** Adapts the {@code auth} package to the interface that the {@code session} package uses. */
     private record Packets(
             AuthPackets packets,
             LongAdder failures,

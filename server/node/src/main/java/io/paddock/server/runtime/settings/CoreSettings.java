@@ -11,7 +11,7 @@ import io.paddock.server.space.Capacity;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.txn.PrepareOptions;
 
-/** What the configuration means to the rooms of the core and to the client port. */
+/** Translates the configuration into options for the core's packages and the client port. */
 public final class CoreSettings {
 
     /** The high byte of the session ids of a standalone server. */

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.settings;
 
-/** What the network library reads when it is loaded. */
+/** Sets the system properties that Netty reads when it is loaded. */
 public final class NettySettings {
 
     /** By default it writes down where every 128th buffer was made: a few percent of each read. */

@@ -18,7 +18,10 @@ import io.paddock.server.tls.Renewal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The TLS of one server, and the thread that keeps it up to date. Made and closed by whoever assembles the server. */
+/**
+ * The TLS contexts of one server, and the thread that reloads them. Created and closed by the thread that assembles the
+ * server.
+ */
 public final class ServerTls implements AutoCloseable {
 
     private final ServerConfig config;

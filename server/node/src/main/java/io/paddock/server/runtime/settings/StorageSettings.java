@@ -8,7 +8,7 @@ import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 
-/** What the configuration means to the storage room. */
+/** Translates the configuration into options for the {@code storage} package. */
 public final class StorageSettings {
 
     private static final long KB = 1024;

@@ -1,8 +1,8 @@
 /**
- * The settings room: what the configuration means to the other rooms, as the options that they take.
+ * Translates the configuration into the options of other packages.
  *
- * <p>A new key that another room has to know is passed on here. <b>Owner:</b> nobody, all is immutable; {@link ServerTls}
- * follows the files of its certificates, and is closed. {@code ServerPolicy} reloads the access policy in the same way.
- * <b>Uses:</b> no other part of the runtime room.
+ * <p>Pass a new key on from here if another package needs it. <b>Owner:</b> none; the options are immutable.
+ * {@link ServerTls} reloads its certificate files, and must be closed. {@code ServerPolicy} reloads the access policy
+ * in the same way. <b>Uses:</b> no other subpackage of {@code runtime}.
  */
 package io.paddock.server.runtime.settings;

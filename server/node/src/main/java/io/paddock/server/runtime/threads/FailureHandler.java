@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.threads;
 
-/** Told, by the thread that fails, that the server cannot go on. */
+/** Handles a fatal error of the server. Called by the thread that failed. */
 @FunctionalInterface
 public interface FailureHandler {
 

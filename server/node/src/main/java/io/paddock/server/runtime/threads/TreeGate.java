@@ -6,13 +6,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * Keeps the tree still for those who read it: any number of client loops may be inside, each for a burst of requests, or
- * the replica thread alone, for a batch of commits. Nobody holds it over I/O.
+ * The read-write lock of the tree. Any number of client event loops may share it, each for a burst of requests. The
+ * replica thread holds it exclusively for a batch of commits. No thread holds it during I/O.
  *
- * <p>A loop passes by one atomic step while the replica is not there. When the replica waits, it holds the door as well:
- * loops that come later queue there, so it gets in when those inside have left, however many others keep coming. The
- * lock alone would let them pass, since it is never free while loops hand it on to each other. The replica may do other work
- * meanwhile, and is called when somebody has left. Not reentrant.
+ * <p>While the replica neither holds nor awaits the lock, a loop acquires it with one atomic operation. A waiting
+ * replica holds a second lock, {@code door}, on which later readers queue. So the replica gets the lock as soon as the
+ * current readers have released it. Without {@code door}, overlapping readers could starve the replica. The replica may
+ * do other work while it waits, and is woken when a reader unlocks. Not reentrant.
  */
 public final class TreeGate implements ReadGate, TreeLock {
 

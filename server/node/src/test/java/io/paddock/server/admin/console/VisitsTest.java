@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What an open page costs when nobody looks at it. */
+/** The idle timeout and the tokens of open console pages. */
 class VisitsTest {
 
     private static final Credentials CLIENT =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a connection to the AdminServer may cost, and what is answered to requests that reach no command. */
+/** The resource limits of an AdminServer connection, and the responses to requests that reach no command. */
 class AdminPortTest {
 
     @TempDir

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands of the AdminServer that look at each watch: they may be long, and take long. */
+/** The AdminServer commands that list every watch. Their responses can be large and slow. */
 class ReportsTest {
 
     private static final int PATHS = 200_000;

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A server that says how it serves and has a snapshot for user {@code all}, and is too busy for any other question. */
+/**
+ * A fake server that reports its mode and has a snapshot for the user {@code all}. Other queries fail as busy by
+ * default.
+ */
 final class ScriptedServer extends EmptyServerView implements DataAccess {
 
     volatile Mode mode = Mode.STANDALONE;

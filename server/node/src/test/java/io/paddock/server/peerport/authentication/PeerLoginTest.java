@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers that log in to each other by password, on both ports: quorum protocol, section 4.8. */
+/** Servers authenticate to each other with passwords, on both ports: quorum protocol, section 4.8. */
 class PeerLoginTest {
 
     private static final String SECTIONS = """

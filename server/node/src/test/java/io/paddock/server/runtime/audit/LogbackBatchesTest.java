@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Events that are written together end where, and as, they would one by one. */
+/** A batch of events reaches the same appenders, in the same format, as events that are logged one by one. */
 class LogbackBatchesTest {
 
     /** More than one batch; each tenth has failed. */

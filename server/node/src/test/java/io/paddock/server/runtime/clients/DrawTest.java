@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Little is drawn, and it has the shares of the whole. */
+/** The sample is small and representative. */
 class DrawTest {
 
     private static final long SECOND = 1_000_000_000;

@@ -37,7 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the log thread reports, and that it reports nothing that is not on disk: hazard H41. */
+/** The log thread's reports, which must cover only data that is on disk: hazard H41. */
 @Timeout(30)
 class LogThreadTest {
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hazard H6: no snapshot is written of a tree that the history has left. */
+/** Hazard H6: no snapshot is written of a tree whose log has since been truncated or replaced. */
 class SnapshotThreadTest {
 
     private static final Path SNAPSHOTS = Path.of("/data/version-2");

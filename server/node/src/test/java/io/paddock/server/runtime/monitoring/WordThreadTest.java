@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which four-letter words wait for which. */
+/** Which four-letter commands can delay each other. */
 class WordThreadTest {
 
     private final CompletableFuture<Map<Long, List<String>>> late = new CompletableFuture<>();
@@ -69,7 +69,7 @@ class WordThreadTest {
         return ((ConfigResult.Accepted) ServerConfigReader.embedded(Path.of("/opt/zk/data"), properties)).config();
     }
 
-    /** Takes its time over watches and digests. */
+    /** A server whose watch and digest queries are slow. */
     private final class Slow extends EmptyServerView {
         @Override
         public Map<Long, List<String>> watches() {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nothing is connected to here. This server has the ports 2181 and 2281. */
+/** These tests open no connection. This server has the ports 2181 and 2281. */
 class StatusPortsTest {
 
     @ParameterizedTest(name = "from {0} bound to {1}, server on {2} with client address {3}: {4}")

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks the HTTP commands of a server, and reduces answers to what two servers have in common. */
+/** Sends AdminServer commands, and reduces the responses to the parts that are comparable between two servers. */
 final class AdminHttp {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -45,7 +45,7 @@ final class AdminHttp {
             return HttpClient.newHttpClient().send(request, body);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while asking", e);
+            throw new IOException("interrupted while waiting for the response", e);
         }
     }
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What HTTP commands say about an ensemble, asked of our member and of one of Apache's in the same ensemble. */
+/**
+ * Compares the AdminServer commands about the ensemble between a Paddock server and a ZooKeeper server in the same
+ * ensemble.
+ */
 @Tag("long")
 class AdminServerOfMembersTest {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The HTTP commands of our server beside those of Apache's, each with a client that has done the same. */
+/** Compares the AdminServer commands of Paddock and ZooKeeper after the same client operations on each. */
 class AdminServerTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -38,7 +38,7 @@ class AdminServerTest {
     private static Served apache;
     private static Served ours;
 
-    /** A server, the session of its client, and where it answers HTTP. */
+    /** A server, its client's session, and its AdminServer's address. */
     private record Served(ServerProcess process, RawClient client, String url) implements AutoCloseable {
 
         static Served start(Installation installation, String name) throws IOException {

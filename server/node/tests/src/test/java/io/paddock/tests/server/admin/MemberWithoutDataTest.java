@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The open root of a tree that is not the ensemble's authorizes nobody. The ensemble's own root is open here, which shows the difference. */
+/**
+ * A server without the ensemble's data must not authorize users by the open ACL of its own root. The ensemble's root is
+ * open in these tests too, which shows the difference.
+ */
 @Tag("long")
 class MemberWithoutDataTest {
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The HTTP command that takes a server back to a snapshot while it runs. */
+/** The AdminServer command that restores a snapshot on a running server. */
 @Tag("long")
 class RestoreTest {
 

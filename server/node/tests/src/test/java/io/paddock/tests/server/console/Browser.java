@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A Chromium without a window, led by its own protocol for developers. Owned by the test that closes it. */
+/** A headless Chromium, controlled through the DevTools protocol. Owned by the test that closes it. */
 final class Browser implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -100,7 +100,7 @@ final class Browser implements AutoCloseable {
         throw new IOException("the browser has no page yet");
     }
 
-    /** Puts messages together, and gives answers to those who wait. */
+    /** Reassembles messages, and completes the pending calls with their responses. */
     private final class Listener implements WebSocket.Listener {
 
         private final StringBuilder text = new StringBuilder();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes pictures of the console, for the documentation and for those who change it: {@code -Dconsole.pictures=<folder>}. */
+/** Takes screenshots of the console, for the manual and for its developers: {@code -Dconsole.pictures=<folder>}. */
 @EnabledIfSystemProperty(named = "console.pictures", matches = ".+")
 class ConsolePictures {
 

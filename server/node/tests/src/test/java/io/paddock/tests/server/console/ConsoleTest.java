@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the page of the console asks, without a browser: as a client of the server, and never as more than that. */
+/** Sends the console page's requests without a browser. The page has the rights of an ordinary client, and no more. */
 class ConsoleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The AdminServer with TLS, by the certificate that servers show each other. */
+/** The AdminServer over TLS, with the certificate that the servers present to each other. */
 @Tag("long")
 class HttpsTest {
 

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Does what the page does in a browser: reads the stream of events, and asks with the token that came by it. */
+/** Imitates the console page: reads the event stream, and sends requests with the token from that stream. */
 final class Page implements AutoCloseable {
 
-    /** An event of the stream; {@code end} if there is none any more. */
+    /** An event of the stream, or {@code end} after the stream has closed. */
     record Event(String type, JsonNode fields) {}
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -1,2 +1,2 @@
-/** The console: what its page asks of the server, and the page itself in a browser, if this machine has one. */
+/** Tests of the console: the page's requests to the server, and the page itself if this machine has a browser. */
 package io.paddock.tests.server.console;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The MBeans of a leader, a follower and an observer, beside those of Apache's in the same role. */
+/** Compares the MBeans of a leader, a follower and an observer with ZooKeeper's in the same role. */
 @Tag("long")
 class MemberBeansTest {
 

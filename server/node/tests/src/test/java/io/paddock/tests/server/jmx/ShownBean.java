@@ -21,16 +21,16 @@ import javax.management.remote.JMXServiceURL;
 /**
  * An MBean as an agent sees it.
  *
- * @param types of its attributes
- * @param values of its attributes
- * @param operations with the types of their answers
+ * @param types the types of its attributes
+ * @param values the values of its attributes
+ * @param operations its operations, with their return types
  */
 record ShownBean(
         String className, Map<String, String> types, Map<String, Object> values, Map<String, String> operations) {
 
     private static final String DOMAIN = "org.apache.ZooKeeperService:";
 
-    /** Something to ask an MBean server. */
+    /** A query to an MBean server. */
     interface Question<T> {
         T ask(MBeanServerConnection server) throws IOException, JMException;
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The MBeans of a server that is alone, beside those of Apache's, each with a client that has done the same. */
+/** Compares the MBeans of standalone Paddock and ZooKeeper servers after the same client operations on each. */
 class StandaloneBeansTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -21,7 +21,7 @@ import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an operator sets by JMX, as clients feel it. */
+/** How the attributes that an operator sets through JMX affect clients. */
 class WrittenAttributesTest {
 
     /** Before the server, which shows itself where there is one. */

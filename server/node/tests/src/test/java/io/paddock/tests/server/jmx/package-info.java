@@ -1,2 +1,2 @@
-/** What JMX shows of a server, beside what it shows of Apache's. */
+/** Compares a server's MBeans with ZooKeeper's. */
 package io.paddock.tests.server.jmx;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client sends more than the server's memory holds, and waits for no answer in between. */
+/** A client sends more than the server's memory holds, without waiting for responses. */
 @Tag("long")
 class BulkImportTest {
 

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** For how long Java remembers names, in seconds: what is found and what is unknown. A shorter time finds who has moved. */
+/**
+ * How many seconds Java caches successful and failed DNS lookups. With a shorter time, a server's new address is found
+ * sooner.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class NameMemoryTest {

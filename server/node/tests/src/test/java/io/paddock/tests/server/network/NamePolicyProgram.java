@@ -5,12 +5,13 @@ import io.paddock.server.runtime.PaddockServer;
 import java.util.Arrays;
 
 /**
- * Runs a program that ends soon, and prints for how long its process remembers names. Without one it is a host that has the
- * server and the client as libraries. In a process of its own, as Java decides this once.
+ * Runs a short program, and prints the DNS cache times of its process. Without a program, it acts as an application
+ * that uses the server and the client as libraries. It needs its own process, because Java reads these settings only
+ * once.
  */
 final class NamePolicyProgram {
 
-    static final String TITLE = "names are remembered for: ";
+    static final String TITLE = "DNS cache times: ";
 
     private NamePolicyProgram() {}
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Apache's client with its Netty socket, unchanged. */
+/** The unmodified ZooKeeper client with its Netty socket. */
 @Tag("long")
 class ApacheClientOverTlsTest {
 
@@ -106,7 +106,7 @@ class ApacheClientOverTlsTest {
                 config);
         if (!connected.await(20, TimeUnit.SECONDS)) {
             client.close();
-            throw new AssertionError("Apache's client is not connected");
+            throw new AssertionError("The ZooKeeper client is not connected");
         }
         return new Connected(client);
     }

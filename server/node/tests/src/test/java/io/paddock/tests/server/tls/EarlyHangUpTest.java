@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With TLS 1.3 a client may speak and hang up before its certificate is judged, as a member does that asks to be dialled. */
+/**
+ * With TLS 1.3, a client may send data and disconnect before its certificate is verified. A server does so when it asks
+ * its peer to connect back.
+ */
 class EarlyHangUpTest {
 
     @TempDir
@@ -105,7 +108,7 @@ class EarlyHangUpTest {
         return socket;
     }
 
-    /** Sees the end of the socket, whatever TLS makes of it. */
+    /** Observes the socket's end of input, regardless of how the TLS handler treats it. */
     private final class Wire extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext ctx, Object event) {

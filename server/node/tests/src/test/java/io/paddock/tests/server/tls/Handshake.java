@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
-/** One handshake in memory: both sides judge each other as they do over a network, without one. */
+/** Runs one TLS handshake in memory. Both sides verify each other as they would over a network. */
 final class Handshake {
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -38,7 +38,7 @@ final class Handshake {
                 return;
             }
         }
-        throw new AssertionError("the handshake does not end");
+        throw new AssertionError("the handshake did not finish");
     }
 
     /** Delivers what two channels in memory send to each other, until both are silent. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who is let in by which key behind {@code ssl.}: operations, section 5.1. */
+/** How the {@code ssl.} keys decide which peers are accepted: operations, section 5.1. */
 class JudgementTest {
 
     private static final String PLATFORM_TRUST = "javax.net.ssl.trustStore";
@@ -145,7 +145,7 @@ class JudgementTest {
         }
     }
 
-    /** A context of an operator's own, as {@code context.supplier.class} names one. */
+    /** An operator's context supplier, for {@code context.supplier.class}. */
     public static final class OwnContext implements Supplier<SSLContext> {
         private static TlsContext supplied;
 
@@ -155,7 +155,7 @@ class JudgementTest {
         }
     }
 
-    /** Supplies none. */
+    /** Supplies no context. */
     public static final class NoContext implements Supplier<SSLContext> {
         @Override
         public SSLContext get() {
@@ -163,7 +163,7 @@ class JudgementTest {
         }
     }
 
-    /** Cannot be made. */
+    /** Cannot be instantiated. */
     public static final class Broken implements Supplier<SSLContext> {
         public Broken() throws IOException {
             throw new IOException("no token in the slot");
@@ -175,7 +175,7 @@ class JudgementTest {
         }
     }
 
-    /** Supplies something else. */
+    /** Supplies an object of the wrong type. */
     public static final class Other implements Supplier<String> {
         @Override
         public String get() {

@@ -30,7 +30,7 @@ import org.bouncycastle.cert.ocsp.RespID;
 import org.bouncycastle.cert.ocsp.RevokedStatus;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** An authority that says of its certificates whether they were revoked (RFC 6960), on this machine. Owned by its test. */
+/** A local OCSP responder (RFC 6960), which reports whether the certificates of a CA are revoked. Owned by its test. */
 final class OcspResponder implements AutoCloseable {
 
     private static final String ACCESS_OID = "1.3.6.1.5.5.7.1.1";
@@ -92,7 +92,7 @@ final class OcspResponder implements AutoCloseable {
                     .build(OCSPRespBuilder.SUCCESSFUL, answer.build(signer, new X509CertificateHolder[] {own}, now))
                     .getEncoded();
         } catch (Exception e) {
-            throw new IOException("no answer can be made", e);
+            throw new IOException("cannot build the OCSP response", e);
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our client: that it is served, and what it says when it is not. */
+/** Paddock's client over TLS: successful connections, and the error messages of failed ones. */
 class OurClientOverTlsTest {
 
     @TempDir

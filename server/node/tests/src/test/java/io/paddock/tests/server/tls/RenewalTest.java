@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates are renewed under a running server: new connections see them, those there are go on. */
+/** Certificates are renewed while the server runs. New connections use them, and existing connections stay open. */
 class RenewalTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -15,7 +15,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates that their authority has taken back, by the list that it publishes on this machine. */
+/** Certificates that their CA has revoked, in a revocation list that it publishes on this machine. */
 class RevocationTest {
 
     @TempDir

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 
-/** How a server with a port for TLS is set up. Owned by its test. */
+/** Sets up a server with a TLS port. Owned by its test. */
 final class SecureServer {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);

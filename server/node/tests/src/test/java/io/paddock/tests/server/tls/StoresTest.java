@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is read from key and trust stores, and what is said of those that are wrong. */
+/** The loading of key stores and trust stores, and the error messages for invalid stores. */
 @Tag("long")
 class StoresTest {
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server whose TLS settings cannot work starts, as ZooKeeper does. Its TLS port refuses everybody until they work. */
+/**
+ * A server whose TLS settings cannot work starts, as ZooKeeper does. Its TLS port refuses all connections until they
+ * work.
+ */
 @Tag("long")
 class UnusableTlsTest {
 

@@ -1,2 +1,2 @@
-/** TLS between clients of both kinds and the server, as processes, with certificates that each test makes for itself. */
+/** TLS between server processes and the clients of Paddock and ZooKeeper. Each test creates its own certificates. */
 package io.paddock.tests.server.tls;
