@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps the servers of a client what the members of the ensemble are. Reads them whenever they may have changed, and leaves the servers as
- * they are if a member does not say where its clients connect.
+ * Keeps a client's server list in sync with the ensemble's membership. It reads the membership whenever that may have
+ * changed. If any member has no client address, the list stays unchanged.
  *
- * <p>Told on the callback executor of the client, one thing after the other.
+ * <p>Its callbacks run one at a time on the client's callback executor.
  */
 final class MemberFollower implements SessionListener, Watcher {
 

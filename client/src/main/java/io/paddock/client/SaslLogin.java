@@ -16,10 +16,10 @@ import javax.security.sasl.SaslException;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a client proves by SASL who it is, on each of its connections: by a password (DIGEST-MD5), or by Kerberos (GSSAPI). What permissions
- * call it is the scheme {@code sasl} with its user name or principal.
+ * The credentials with which a client authenticates each connection over SASL: a password (DIGEST-MD5) or Kerberos
+ * (GSSAPI). ACLs identify the client by the scheme {@code sasl} and its user name or principal.
  *
- * <p>Several clients may share one; the ticket is then got and renewed once. Any thread.
+ * <p>Thread-safe. Several clients may share an instance, which obtains and renews one Kerberos ticket for all of them.
  */
 public final class SaslLogin {
 

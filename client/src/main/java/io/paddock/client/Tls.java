@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * How a client speaks TLS: whom it trusts, what it shows of itself. Immutable; each method answers another one.
+ * A client's TLS settings: the certificates that it trusts, and the certificate that it presents. Immutable; each
+ * method returns a new instance.
  *
  * <pre>{@code
  * Client.builder("zk1.example.com:2281")
@@ -17,8 +18,8 @@ import java.util.Properties;
  *         .open();
  * }</pre>
  *
- * <p>Stores are JKS ({@code .jks}), PKCS12 ({@code .p12}), PEM ({@code .pem}) or BCFKS ({@code .bcfks}) files. Files that are
- * replaced are taken up by the next connection.
+ * <p>Stores are JKS ({@code .jks}), PKCS12 ({@code .p12}), PEM ({@code .pem}) or BCFKS ({@code .bcfks}) files. If a
+ * file is replaced, the next connection uses the new file.
  */
 public final class Tls {
 

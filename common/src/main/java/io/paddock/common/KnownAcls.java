@@ -4,10 +4,10 @@ import io.paddock.common.wire.WireInput;
 import java.util.List;
 
 /**
- * The lists that were read lately, under their bytes. Applications give most of their znodes the same few, and to decode one takes five objects
- * for each entry.
+ * Caches recently decoded ACLs by their encoded bytes. Applications use the same few ACLs for most znodes, and decoding
+ * allocates 5 objects per entry.
  *
- * <p>Any thread: a slot holds what is immutable, so one that is stale only costs time.
+ * <p>Thread-safe: each slot holds an immutable value, so a stale read only costs time.
  */
 final class KnownAcls {
 

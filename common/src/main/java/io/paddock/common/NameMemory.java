@@ -4,11 +4,12 @@ import java.security.Security;
 import java.util.Objects;
 
 /**
- * How long this process remembers what a name stands for. Java does so for 30 s, and for 10 s that a name is unknown: a server
- * that comes back at another address, as in a container, would be looked for at the old one for as long.
+ * Shortens the time for which the JVM caches DNS results. By default, Java caches an address for 30 s and a failed
+ * lookup for 10 s. If a server restarts at another address, as in a container, this process would try the old address
+ * for that long.
  *
- * <p>It is a setting of the whole process, so it is for programs that own theirs, not for libraries. Java reads it once, when it
- * looks up the first name: {@link #shorten} has to come before, in particular before the log is set up.
+ * <p>The setting affects the whole process, so libraries must not change it. Java reads it once, at the first lookup.
+ * Call {@link #shorten} before that lookup, and in particular before logging is set up.
  */
 public final class NameMemory {
 

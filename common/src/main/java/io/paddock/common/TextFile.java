@@ -13,8 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Files that people write, in the forms in which editors save them: some put a byte order mark in front, or write UTF-16, with
- * the mark or without. What is read here is the same text each time. Ends of lines are left to the reader of the text.
+ * Reads text files that users write. Some editors add a byte order mark, or save UTF-16 with or without the mark. This
+ * class returns the same text for all these forms. The caller handles line endings.
  */
 public final class TextFile {
 
@@ -108,7 +108,7 @@ public final class TextFile {
         return first > 0 && second == 0 ? StandardCharsets.UTF_16LE : plain;
     }
 
-    /** Bytes that are no text in the encoding that was expected. */
+    /** The bytes are not valid text in the expected encoding. */
     public static final class NotInEncoding extends CharacterCodingException {
         private static final long serialVersionUID = 1;
 

@@ -8,11 +8,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Tells what a file system does not offer from what it failed to do. For both Java throws the same exception, and only its
- * message differs: the system's own words for the error, in the language of the process. The list below has the English
- * ones; the word for "invalid argument" in any other language is had by asking for something that is one.
+ * Distinguishes an operation that a file system does not support from an operation that failed. Java throws the same
+ * exception for both. Only the message differs: it is the operating system's error text, in the language of the
+ * process. This class lists the English texts, and learns the local text for "invalid argument" by provoking that
+ * error.
  *
- * <p>A message that is not known is a failure.
+ * <p>An unknown message counts as a failure.
  */
 final class Unsupported {
 

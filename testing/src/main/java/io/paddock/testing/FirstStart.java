@@ -4,7 +4,9 @@ import io.paddock.server.clientport.ClientPort;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
-/** Loads the network library beside the rest of the first start in a process, which takes about as long. Any thread. */
+/**
+ * Loads Netty in parallel with the rest of a process's first server start. Both take about the same time. Thread-safe.
+ */
 final class FirstStart {
 
     private static final Thread LOADING = begin();

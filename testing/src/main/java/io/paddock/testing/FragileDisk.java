@@ -10,12 +10,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 
 /**
- * What one life of a server sees of its disk: everything, until the disk fails or the server is killed. From then on nothing is written.
- * The next life has another of these on the same disk. Also for tests of an application that embeds a server. Any thread.
+ * Wraps the disk for one run of a server. All operations pass through until the test makes the disk fail or kills the
+ * server; after that, writes fail. A restarted server gets a new wrapper around the same disk. Tests of an application
+ * that embeds a server can also use this class. Thread-safe.
  */
 public final class FragileDisk implements Disk {
 
-    /** What changes a disk. */
+    /** The operations that modify a disk. */
     public enum Change {
         CREATE,
         EDIT,

@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Words for what clients and servers send each other (client protocol, sections 2 to 5). */
+/** Describes requests, responses and watch events as text (client protocol, sections 2 to 5). */
 final class Frames {
 
     static final int EVENT_XID = -1;

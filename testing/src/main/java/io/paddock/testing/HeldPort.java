@@ -7,11 +7,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A port that the operating system has chosen and gives to nobody else until {@link #close}, whether a server listens there or not: so a
- * server that starts again has the same.
+ * Reserves a port that the operating system has chosen until {@link #close}, whether or not a server listens on it. So
+ * a restarted server keeps its port.
  *
- * <p>It is held by a socket that is bound and never listens. Linux lets a server that reuses addresses listen beside it, and nobody else is given
- * the port. Where that does not work the port is let go at once, and is free for anybody until its server listens.
+ * <p>A socket binds the port and never listens. Linux lets a server with {@code SO_REUSEADDR} listen on that port, and
+ * does not assign it to any other socket. On systems that do not allow this, the port is released at once, and any
+ * process can take it until the server listens.
  */
 final class HeldPort implements AutoCloseable {
 

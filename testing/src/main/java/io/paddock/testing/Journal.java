@@ -2,7 +2,7 @@ package io.paddock.testing;
 
 import java.util.ArrayDeque;
 
-/** What a server and its test did last, for people who look for the reason of a failure. Any thread. */
+/** Records the latest actions of a server and its test, to help diagnose a failure. Thread-safe. */
 final class Journal {
 
     private static final int LINES_MAX = 200;

@@ -1,6 +1,6 @@
 package io.paddock.testing;
 
-/** Goes with the failure of a test, so that its report has what the servers did last. */
+/** A suppressed exception that adds the servers' latest actions to the report of a failed test. */
 public final class LastWords extends Exception {
 
     private static final long serialVersionUID = 1L;

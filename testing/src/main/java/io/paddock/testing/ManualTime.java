@@ -11,10 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A clock that only a test moves. It goes from tick to tick, and what is due at one is done, on disk and shown before the next one
- * comes: so everything happens in the order of its times, each time in the same.
+ * A clock that only a test advances. It advances one tick at a time. The work that is due at a tick is on disk and
+ * visible before the next tick, so events happen in time order, and in the same order in every run.
  *
- * <p>Read by any thread; moved by one at a time, on the replica thread of the server that decides about sessions.
+ * <p>Any thread may read the clock. One caller at a time advances it, on the replica thread of the server that expires
+ * sessions.
  */
 final class ManualTime implements ServerClock {
 

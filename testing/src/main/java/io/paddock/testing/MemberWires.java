@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The connections between one member of an ensemble and the others. Any thread. */
+/** The connections between one server of an ensemble and the other servers. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that ends needs nobody to look at it.
 final class MemberWires implements Consumer<Channel> {
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A disk in memory, which keeps everything until nobody knows it any more. Any thread. */
+/** An in-memory disk, which keeps its files until it is garbage-collected. Thread-safe. */
 final class MemoryDisk implements Disk {
 
     private final TreeMap<Path, Content> files = new TreeMap<>();
@@ -102,7 +102,7 @@ final class MemoryDisk implements Disk {
         }
     }
 
-    /** Of a file, for all who have it open. */
+    /** The content of one file, shared by all its readers and writers. */
     private static final class Content implements DiskFile {
         private byte[] bytes = new byte[0];
         private int size;

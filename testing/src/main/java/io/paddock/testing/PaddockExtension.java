@@ -18,7 +18,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** What {@link PaddockTest} promises. Keeps nothing itself: everything is in the context of the test, or of its class. */
+/**
+ * The JUnit extension that implements {@link PaddockTest}. It keeps all state in the context of the test or of the test
+ * class.
+ */
 public final class PaddockExtension
         implements BeforeAllCallback,
                 BeforeEachCallback,
@@ -30,7 +33,7 @@ public final class PaddockExtension
 
     private static final Namespace OURS = Namespace.create(PaddockExtension.class);
 
-    /** The servers that end with one context. */
+    /** The servers that are closed together with one context. */
     private static final class Opened {
         private final List<AutoCloseable> servers = Collections.synchronizedList(new ArrayList<>());
         /** Of instances that live on, to be filled anew. */

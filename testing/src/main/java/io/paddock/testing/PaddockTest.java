@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>This annotation also works, with its settings, as part of a composed annotation.
  *
- * <p>What the servers did last stands in the report of a test that has failed, among its suppressed exceptions. Tests may run in parallel.
+ * <p>The report of a failed test has the servers' latest actions among its suppressed exceptions. Tests may run in parallel.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

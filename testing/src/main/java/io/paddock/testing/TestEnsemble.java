@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Several real servers in this process that agree with each other:
+ * An ensemble of real servers in this process:
  *
  * <pre>{@code
  * try (TestEnsemble ensemble = TestEnsemble.of(3)) {
@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  *
- * <p>Time stands still for sessions and znodes until {@link #passTime}; members watch each other in real time. Any thread may call it.
+ * <p>The clock for sessions and znodes advances only through {@link #passTime}. Timeouts between the servers use real
+ * time. Thread-safe.
  */
 public final class TestEnsemble implements AutoCloseable {
 

@@ -31,11 +31,12 @@ import java.util.TreeSet;
  * }
  * }</pre>
  *
- * <p>It serves when {@link #start} returns, and nothing of it is left when {@link #close} does. Its port is chosen by the operating system
- * and stays its own, also between {@link #kill} and {@link #startAgain}.
+ * <p>The server is serving when {@link #start} returns, and has released all its resources when {@link #close} returns.
+ * The operating system chooses the port. The server keeps that port, also between {@link #kill} and
+ * {@link #startAgain}.
  *
- * <p>Time stands still for its sessions and znodes until {@link #passTime}, unless {@link TestSetup#realTime} was asked for. Any thread may
- * call it.
+ * <p>Unless {@link TestSetup#realTime} is set, the clock for sessions and znodes advances only through
+ * {@link #passTime}. Thread-safe.
  */
 public final class TestServer implements AutoCloseable {
 

@@ -5,9 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How the servers of a test are to run, where the defaults do not fit. These are: data in memory, time that stands still until the test lets it
- * pass, sessions as long as clients ask for, znodes with a TTL, every four-letter word, no admin port, and a leader change closes all client
- * connections. Owned by the test.
+ * Settings for a test's servers. Owned by the test. By default:
+ *
+ * <ul>
+ *   <li>The data is in memory.
+ *   <li>The clock advances only when the test advances it.
+ *   <li>Clients get the session timeouts that they request.
+ *   <li>TTL znodes and all four-letter commands are enabled, and the AdminServer is disabled.
+ *   <li>A leader change closes all client connections.
+ * </ul>
  */
 public final class TestSetup {
 

@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The connection of one client, between the socket and the server: tells the journal what passes, and breaks or is silent when its {@link
- * Wires} say so. Owned by its event loop, but for {@link #sessionId}, {@link #release}, {@link #nextLook},
- * {@link #forget} and {@link #cut}.
+ * Intercepts one client connection between the socket and the server. It records the traffic in the journal, and breaks
+ * or freezes the connection as {@link Wires} directs. Owned by its event loop, except for {@link #sessionId},
+ * {@link #release}, {@link #nextLook}, {@link #forget} and {@link #cut}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that ends needs nobody to look at it.
 final class Wire extends ChannelDuplexHandler {

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** The connections of all clients of one server, and what is to go wrong with them. Any thread. */
+/** All client connections of one server, and the faults to inject into them. Thread-safe. */
 final class Wires implements Consumer<Channel> {
 
-    /** Where the connection breaks whose client makes the next write. */
+    /** The point in the next write at which that write's connection breaks. */
     enum Break {
         BEFORE_WRITE,
         BEFORE_ANSWER,

@@ -10,12 +10,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Clients of one test, with what they are told of their sessions. Owned by the test. */
+/** The clients of one test, with the session states that they have reported. Owned by the test. */
 final class Clients implements AutoCloseable {
 
     private static final long LIMIT_S = 60;
 
-    /** One of them. */
+    /** A client and its reported session states. */
     record One(Client client, BlockingQueue<SessionState> states) {
 
         BlockingClient now() {

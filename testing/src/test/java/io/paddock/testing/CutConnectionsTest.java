@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A watcher loses its connection again and again, in the middle of changes. {@code -Dseconds=3600} for an hour of it. */
+/** A watcher repeatedly loses its connection while znodes change. {@code -Dseconds=3600} runs for an hour. */
 class CutConnectionsTest {
 
     private static final long NANOS = TimeUnit.SECONDS.toNanos(Long.getLong("seconds", 2));

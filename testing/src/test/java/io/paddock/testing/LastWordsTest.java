@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** A test that fails takes with it what its server did. */
+/** The report of a failed test includes its server's latest actions. */
 class LastWordsTest {
 
-    /** Not found by itself: it is no test of ours. */
+    /** Fails on purpose. The build does not discover this class; only the enclosing test runs it. */
     @PaddockTest
     @Tag("fails")
     static class Failing {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Fields and parameters are servers, each test has its own. */
+/** The extension injects servers into fields and parameters, and each test gets its own servers. */
 @PaddockTest
 @Execution(ExecutionMode.CONCURRENT)
 class PaddockTestTest {

@@ -9,7 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** The end of a silence, on a loop that runs its tasks when the test says so. */
+/** Unfreezes a connection, on an event loop whose tasks the test runs explicitly. */
 class WireTest {
 
     private final Journal journal = new Journal();

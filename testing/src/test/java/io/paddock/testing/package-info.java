@@ -1,2 +1,2 @@
-/** Tests of the servers for tests. */
+/** Tests of the testing kit. */
 package io.paddock.testing;

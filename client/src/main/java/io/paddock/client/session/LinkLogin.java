@@ -9,13 +9,14 @@ import java.util.concurrent.Executor;
 import javax.security.sasl.SaslException;
 
 /**
- * The login of one connection by SASL: what this side says is found out by a thread that may wait, for a KDC above all.
+ * Authenticates one connection over SASL. Another thread computes the client's tokens, because that work may block,
+ * above all on a KDC.
  *
  * <p>Owned by the I/O thread.
  */
 final class LinkLogin {
 
-    /** The connection that logs in. Called on the I/O thread. */
+    /** The connection that authenticates. Called on the I/O thread. */
     interface Line {
         void send(byte[] token);
 

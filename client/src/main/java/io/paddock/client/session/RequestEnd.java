@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Those who want to know how one request ends. Any thread may tell them. */
+/** Notifies the listeners of one request of its outcome. Thread-safe. */
 final class RequestEnd {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestEnd.class);

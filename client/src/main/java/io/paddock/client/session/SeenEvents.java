@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Up to where the watches of a session have missed nothing, and what was told behind that. A connection may break between two events of one
- * transaction, or before a server has told all that was missed: then the next one tells it again, and the client must not.
+ * Tracks the zxid up to which a session's watches have missed no event, and the events delivered after that zxid. A
+ * connection may break between two events of one transaction, or before a server has replayed all missed events. The
+ * next server then sends some events again, and the client must not deliver them twice.
  *
  * <p>Owned by the I/O thread.
  */

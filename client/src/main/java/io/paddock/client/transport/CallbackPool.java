@@ -10,10 +10,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The threads on which the clients of a loop call back: a few, and more while tasks wait for one. So callbacks that block hold up no other
- * client for long. A client has one task at a time, which bounds their number.
+ * Runs the callbacks of all clients of a loop. The pool has a few threads and grows while tasks wait, so a blocking
+ * callback does not delay other clients for long. Each client has one task at a time, which bounds the number of
+ * threads.
  *
- * <p>Usable by any thread.
+ * <p>Thread-safe.
  */
 final class CallbackPool implements Executor {
 

@@ -3,7 +3,7 @@ package io.paddock.client.transport;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Makes numbered threads that keep no process alive. Usable by any thread. */
+/** Creates numbered daemon threads. Thread-safe. */
 final class DaemonThreads implements ThreadFactory {
 
     private final String name;

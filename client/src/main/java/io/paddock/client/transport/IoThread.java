@@ -2,7 +2,7 @@ package io.paddock.client.transport;
 
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The thread of a {@link ClientLoop}, and its kind of sockets. Usable by any thread. */
+/** The thread of a {@link ClientLoop}, and the factory for its connections. Thread-safe. */
 interface IoThread {
 
     String NAME = "paddock-client-io";

@@ -5,7 +5,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** An I/O thread that needs nothing but Java, whose connections are {@link SocketPipe}s. Usable by any thread. */
+/** An I/O thread that needs only the JDK. Its connections are {@link SocketPipe}s. Thread-safe. */
 final class LightThread implements IoThread {
 
     private final ScheduledThreadPoolExecutor executor;

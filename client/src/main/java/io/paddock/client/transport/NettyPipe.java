@@ -12,7 +12,7 @@ import io.paddock.common.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
-/** A channel of Netty, and the last handler of its pipeline. Owned by the I/O thread. */
+/** Wraps a Netty channel, and is the last handler in its pipeline. Owned by the I/O thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails comes through the pipeline.
 final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
 

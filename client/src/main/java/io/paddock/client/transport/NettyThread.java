@@ -13,7 +13,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** An event loop of Netty: one thread for any number of connections, with TLS or without. Usable by any thread. */
+/** A Netty event loop: one thread for any number of connections, with or without TLS. Thread-safe. */
 final class NettyThread implements IoThread {
 
     private final MultiThreadIoEventLoopGroup group;

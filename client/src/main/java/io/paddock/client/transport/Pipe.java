@@ -3,7 +3,7 @@ package io.paddock.client.transport;
 import io.paddock.common.wire.WireOutput;
 import java.net.InetSocketAddress;
 
-/** The bytes of one connection. It tells its {@link FrameChannel} what happens. Owned by the I/O thread. */
+/** The byte stream of one connection. It reports I/O events to its {@link FrameChannel}. Owned by the I/O thread. */
 interface Pipe {
 
     /** Begins to connect. */

@@ -15,10 +15,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
- * A blocking socket, with one thread that reads it and one that writes it: the I/O thread never waits for the server, so it notices
- * when that is silent.
+ * A blocking socket with a reader thread and a writer thread. The I/O thread never blocks on the server, so it can
+ * detect a timeout.
  *
- * <p>Owned by the I/O thread; the two others touch only what is final.
+ * <p>Owned by the I/O thread. The reader and the writer access only final fields.
  */
 final class SocketPipe implements Pipe {
 

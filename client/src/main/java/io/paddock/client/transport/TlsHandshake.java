@@ -7,8 +7,8 @@ import io.paddock.common.tls.TlsFailure;
 import java.io.IOException;
 
 /**
- * Keeps the protocol from a connection until its handshake is done, and says in words why there is none. A server that wants
- * another certificate may say so only behind a handshake that went well (RFC 8446, 4.4.2.4).
+ * Delays the client protocol until the TLS handshake has succeeded, and explains a failed handshake. A server may
+ * reject the client's certificate after the handshake has succeeded on the client's side (RFC 8446, 4.4.2.4).
  *
  * <p>Owned by the I/O thread.
  */

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** TLS on each new connection, with the stores as they are then. Owned by the I/O thread. */
+/** Adds TLS to each new connection, with the current content of the stores. Owned by the I/O thread. */
 public final class TlsSetup implements ChannelSetup {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsSetup.class);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** However a request ends, its listeners are told once, and before its caller can know. */
+/** Whatever the outcome of a request, its listeners are notified once, and before its caller. */
 @Timeout(60)
 class RequestListenerTest {
 

@@ -6,8 +6,8 @@ import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.spi.LoginModule;
 
 /**
- * Hands user name and password of a JAAS section on, for DIGEST-MD5. It proves nothing by itself, and a server whose section only
- * lists users gets nothing from it. Made by {@code LoginContext}, one for each login.
+ * Supplies the user name and password of a JAAS section for DIGEST-MD5. The module verifies nothing. It supplies no
+ * credentials for a server's section that only lists users. {@code LoginContext} creates one instance per login.
  */
 public final class DigestLoginModule implements LoginModule {
 

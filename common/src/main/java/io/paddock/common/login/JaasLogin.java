@@ -17,8 +17,8 @@ import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
 
 /**
- * A {@link JaasSection} that has been logged in. Any thread may ask; {@link #renew} replaces the ticket as a whole, so that
- * conversations under way end with the one that they began with.
+ * The credentials that the login modules of a {@link JaasSection} have obtained. Any thread may read them.
+ * {@link #renew} replaces the ticket as a whole, so a SASL exchange in flight keeps the ticket with which it began.
  */
 public final class JaasLogin {
 

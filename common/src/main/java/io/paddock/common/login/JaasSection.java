@@ -11,9 +11,10 @@ import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginException;
 
 /**
- * One section of a JAAS file: the modules that log this process in, and their options. Immutable.
+ * One section of a JAAS file: its login modules and their options. Immutable.
  *
- * <p>ZooKeeper's {@code DigestLoginModule} means ours: so its name works where its class is not.
+ * <p>The name of ZooKeeper's {@code DigestLoginModule} maps to Paddock's module, so the name works without ZooKeeper's
+ * class.
  */
 public final class JaasSection {
 

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ietf.jgss.GSSException;
 
-/** Says in one clause why a login failed: what SASL and Kerberos throw hides the reason in causes of causes. */
+/** Explains a failed authentication in one clause. SASL and Kerberos exceptions hide the reason in nested causes. */
 public final class SaslFailure {
 
     private static final int SHOWN_MAX = 80;

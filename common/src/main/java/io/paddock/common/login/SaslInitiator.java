@@ -12,7 +12,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
 /**
- * One conversation of a side that logs in: by DIGEST-MD5 if its login has a password, by GSSAPI if it has a Kerberos ticket. Used by
+ * The client side of one SASL exchange. It uses DIGEST-MD5 with a password, and GSSAPI with a Kerberos ticket. Used by
  * one thread at a time.
  */
 public final class SaslInitiator {

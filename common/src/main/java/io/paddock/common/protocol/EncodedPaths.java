@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * A vector of paths that stays as it came, and makes each when it is asked for. When a fleet of clients comes back millions of paths wait for their turn, and
- * as objects they would be copied by one collection after the other. Immutable.
+ * A vector of paths that stays encoded, and decodes each path on access. When many clients reconnect, millions of paths
+ * wait to be processed. If they were separate objects, each garbage collection would copy them again. Immutable.
  */
 final class EncodedPaths extends AbstractList<Path> implements RandomAccess {
 

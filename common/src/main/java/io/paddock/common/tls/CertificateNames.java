@@ -13,8 +13,8 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /**
- * The hosts that a certificate is for (RFC 6125): its alternative names, and only if there are no names of hosts among them
- * its common name. A star stands for the whole first label and nothing else.
+ * The hosts for which a certificate is valid (RFC 6125): its subject alternative names. The common name counts only if
+ * the certificate has no DNS name. A wildcard matches only the whole first label.
  */
 public final class CertificateNames {
 

@@ -9,12 +9,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Java's own judgement of certificates, and behind it a {@link PeerCheck} of whom they are for. Who shows a certificate of our own
- * is one of us.
+ * Runs Java's certificate validation, and then a {@link PeerCheck} of the peer's identity. A peer that presents one of
+ * this process's own certificates skips the identity check.
  */
 final class CheckingTrustManager extends X509ExtendedTrustManager {
 
-    /** A certificate that is good, of somebody who is not let in. The message is a clause about the certificate. */
+    /** The certificate is trusted, but its holder is rejected. The message is a clause about the certificate. */
     static final class NotLetIn extends CertificateException {
         private static final long serialVersionUID = 1;
 
@@ -23,7 +23,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    /** Goes with Java's refusal, which does not say whose certificate it was. */
+    /** A suppressed exception that names the rejected certificate, because Java's own exception does not. */
     static final class Shown extends Exception {
         private static final long serialVersionUID = 1;
         private static final int NAME_MAX = 120;

@@ -8,10 +8,10 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 
 /**
- * By what a file that was written again is told from what it was. Links are followed: many who renew certificates put a link
- * elsewhere.
+ * The attributes that reveal whether a file has changed. Symbolic links are followed, because many tools renew a
+ * certificate by redirecting a link.
  *
- * @param key tells files apart that have the same name one after the other; null where the platform has none
+ * @param key distinguishes successive files with the same name; null if the platform has no file keys
  */
 public record FileState(Path file, FileTime modified, long sizeBytes, Object key) {
 

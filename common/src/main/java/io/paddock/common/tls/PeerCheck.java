@@ -6,8 +6,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
 /**
- * What is asked of the other side when its certificate is of a trusted authority. It may look up names, and take its time: no I/O
- * thread waits.
+ * A further check of a peer whose certificate comes from a trusted CA. The check may block on DNS lookups, because no
+ * I/O thread waits for it.
  */
 @FunctionalInterface
 public interface PeerCheck {

@@ -30,9 +30,10 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Keys and certificates as {@code openssl} writes them (RFC 7468): blocks between lines of dashes, anything around them.
+ * Parses keys and certificates in the PEM format that {@code openssl} writes (RFC 7468). Text outside the blocks is
+ * ignored.
  *
- * <p>Complaints are {@link IOException}s whose message is a clause about "it", the file.
+ * <p>Errors are {@link IOException}s. Their message is a clause that refers to the file as "it".
  */
 final class PemText {
 
@@ -46,7 +47,7 @@ final class PemText {
     /** The last header of a traditional key that is encrypted (RFC 1421, 4.6.1.3). */
     private static final Pattern DEK_INFO = Pattern.compile("DEK-Info: *([\\w-]+), *(\\p{XDigit}+)");
 
-    /** A private key of the file, as it would be if it belonged to a given public key. */
+    /** Builds a private key of the file on the assumption that it belongs to a given public key. */
     private interface Candidate {
         PrivateKey matching(PublicKey publicKey) throws GeneralSecurityException;
     }

@@ -23,12 +23,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A key store or trust store as it was configured. Reads its files anew each time it is asked.
+ * A key store or trust store as configured. Each call reads the files again.
  *
- * <p>A key store may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS Secret.
+ * <p>A key store may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS
+ * Secret.
  *
- * @param prefix of its keys: {@code ssl.keyStore.}
- * @param typeName as the operator wrote it; empty if the file's name says it
+ * @param prefix the prefix of its configuration keys, such as {@code ssl.keyStore.}
+ * @param typeName as the operator wrote it; empty if the file name determines the type
  * @param passwordFile null if the password itself is given
  * @param givenPassword empty if there is none
  */

@@ -41,7 +41,7 @@ public final class TlsContext {
     private static final Duration RESUMABLE = Duration.ofMinutes(4);
 
     /**
-     * What another engine than Java's needs to show the same and to judge alike.
+     * Lets a TLS engine other than Java's present and trust the same certificates.
      *
      * @param keys null without a key store
      */

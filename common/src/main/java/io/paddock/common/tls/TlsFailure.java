@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Says why a connection has no TLS, in words for whoever can do something about it. Java says much of it in the cause of a
- * cause, and some only in its messages: what is not known here is passed on in Java's words.
+ * Explains a TLS failure to the operator. Java reports many reasons only in nested causes, and some only in the message
+ * text. For an unknown failure, this class returns Java's message.
  */
 public final class TlsFailure {
 
@@ -38,7 +38,7 @@ public final class TlsFailure {
     private static final String TRUST =
             "Check that our certificate is valid today, names this host, and is signed by a CA in the other side's trust store";
 
-    /** Either is without a full stop; the advice is null if there is none. */
+    /** Neither text ends with a full stop. The advice is null if there is none. */
     private record Finding(String reason, String advice) {}
 
     private TlsFailure() {}

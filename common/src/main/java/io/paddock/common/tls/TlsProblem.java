@@ -2,7 +2,7 @@ package io.paddock.common.tls;
 
 import java.io.IOException;
 
-/** What keeps TLS from working as it is configured. The message names the file, the key and the remedy, and no secret. */
+/** An error in the TLS configuration. The message names the file, the key and the remedy, and contains no secret. */
 public final class TlsProblem extends IOException {
 
     private static final long serialVersionUID = 1;

@@ -9,20 +9,20 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /**
- * The TLS keys of one prefix, read and not yet tried (operations, section 5.1).
+ * The TLS configuration keys of one prefix, parsed but not yet tested (operations, section 5.1).
  *
- * @param prefix {@code ssl.} or {@code ssl.quorum.}, perhaps behind {@code zookeeper.}
- * @param keyStore null for no certificate of our own
- * @param trustStore null for the authorities that the platform trusts
- * @param protocols versions to speak; empty for the default
+ * @param prefix {@code ssl.} or {@code ssl.quorum.}, optionally preceded by {@code zookeeper.}
+ * @param keyStore null to present no certificate
+ * @param trustStore null to use the platform's trusted CAs
+ * @param protocols the enabled TLS versions; empty for the default
  * @param protocolsKey the key that has set {@code protocols}, with its prefix
  * @param cipherSuites empty for the default
- * @param checksServerName a server's certificate has to name the host that was asked for
- * @param checksClientName a client's certificate has to name the host that it comes from
- * @param reverseNames that host may be known by the name that belongs to its address
- * @param revocationLists certificates are looked up in the lists of their authorities
- * @param revocationQuestions authorities are asked about certificates (OCSP), and if they say nothing, their lists
- * @param supplierClass makes the context instead of all stores; null for none
+ * @param checksServerName a server's certificate must name the host that the client connected to
+ * @param checksClientName a client's certificate must name the host that the client connects from
+ * @param reverseNames these checks also accept the name from a reverse DNS lookup
+ * @param revocationLists certificates are checked against their CAs' revocation lists (CRLs)
+ * @param revocationQuestions certificates are checked with OCSP, and against the CRLs if OCSP gives no result
+ * @param supplierClass a class that supplies the context and replaces all stores; null for none
  */
 public record TlsSettings(
         String prefix,
@@ -39,7 +39,7 @@ public record TlsSettings(
         boolean revocationQuestions,
         String supplierClass) {
 
-    /** Whether a server wants to see a certificate of its clients. */
+    /** Whether a server requests or requires a client certificate. */
     public enum ClientCertificate {
         NONE,
         WANT,

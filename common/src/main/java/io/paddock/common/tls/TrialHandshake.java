@@ -7,7 +7,10 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** Greets a server's context in memory. Versions, suites and key may each be known to Java, and go together for no client. */
+/**
+ * Tests a server's TLS context by starting a handshake in memory. Java may support each of the versions, the cipher
+ * suites and the key, although no client could connect with their combination.
+ */
 final class TrialHandshake {
 
     private TrialHandshake() {}

@@ -1,8 +1,9 @@
 package io.paddock.common.wire;
 
 /**
- * Numbers in arrays of bytes, for code that does most of its work while a process starts. A {@code VarHandle} is one instruction once
- * Java's second compiler has seen it, and until then ten calls that are all counted; these are a few shifts from the beginning.
+ * Reads and writes big-endian numbers in byte arrays, for code that runs mostly during startup. A {@code VarHandle}
+ * access is one instruction after C2 has compiled it, but 10 profiled calls before that. These methods cost a few
+ * shifts from the first call.
  */
 public final class BigEndian {
     private BigEndian() {}

@@ -5,8 +5,9 @@ import org.slf4j.helpers.NOPLogger;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
 /**
- * The log that nobody reads. The network library does not believe in that of slf4j and turns to Java's own, which writes to standard error, and
- * which first looks into every jar for another one: a fifth of the time of a short command.
+ * An SLF4J provider that discards all output. Netty rejects SLF4J's own no-op provider and falls back to
+ * {@code java.util.logging}. That fallback writes to standard error, and first searches every jar for another logging
+ * library, which takes a fifth of the time of a short command.
  */
 public final class NoLog extends NOP_FallbackServiceProvider {
 

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The arguments as they were typed. Java reads them in the charset of the locale, and in that of cron jobs and small containers it has a question mark for
- * each byte beyond ASCII, which a command would store as the user's text. Linux still has the bytes.
+ * Recovers the arguments as the user typed them. Java decodes arguments in the locale's charset. In the locale of cron
+ * jobs and small containers, each non-ASCII byte becomes a replacement character, which a command would store as the
+ * user's text. Linux keeps the original bytes in {@code /proc/self/cmdline}.
  */
 final class ProcessArguments {
 

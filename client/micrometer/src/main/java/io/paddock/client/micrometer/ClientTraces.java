@@ -8,10 +8,11 @@ import io.paddock.common.OpCode;
 import java.util.function.Consumer;
 
 /**
- * Makes each request an observation, below the one that its caller is in: with a tracer behind the registry, a span. It is called {@code
- * paddock.client.request} and has the keys {@code operation}, {@code outcome} and {@code path}.
+ * Records each request as a child of the caller's current observation. If the registry has a tracer, the observation
+ * becomes a span. Its name is {@code paddock.client.request}, and its keys are {@code operation}, {@code outcome} and
+ * {@code path}.
  *
- * <p>Any thread may use it.
+ * <p>Thread-safe.
  */
 public final class ClientTraces implements RequestListener {
 

@@ -7,7 +7,7 @@ import io.paddock.common.OpCode;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 
-/** How operations and their ends are called in metrics and traces. */
+/** The names of operations and their outcomes in metrics and traces. */
 final class Operations {
 
     private Operations() {}

@@ -1,8 +1,8 @@
 /**
- * The client library under the eyes of Micrometer: {@link io.paddock.client.micrometer.ClientMetrics} counts and times, {@link
- * io.paddock.client.micrometer.ClientTraces} makes each request a part of the trace that it belongs to.
+ * Micrometer instrumentation for the client library. {@link io.paddock.client.micrometer.ClientMetrics} records
+ * counters and timers. {@link io.paddock.client.micrometer.ClientTraces} adds each request to its caller's trace.
  *
- * <p><b>Uses:</b> the words of {@code io.paddock.client} alone.
+ * <p><b>Uses:</b> only the API types of {@code io.paddock.client}.
  *
  * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
  */

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells an application's sequential znodes below a lock from the contenders of an unknown library. A child is data only if it is known to be
- * persistent. An unreadable child may hold the lock, so it counts as a contender.
+ * Distinguishes an application's sequential znodes below a lock from the contenders of an unknown library. A child is
+ * data only if it is known to be persistent. An unreadable child may hold the lock, so it counts as a contender.
  *
  * <p>Thread-safe.
  */

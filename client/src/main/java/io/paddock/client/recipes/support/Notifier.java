@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Runs the notifications of one recipe object in order, one at a time, in the client's callback queue. News of a loss does not wait there for long:
- * if other callbacks hold it up, another thread delivers it.
+ * Runs the notifications of one recipe object in order, one at a time, in the client's callback queue. The notification
+ * of a loss does not wait there for long: if other callbacks hold it up, another thread delivers it.
  *
  * <p>Thread-safe.
  */

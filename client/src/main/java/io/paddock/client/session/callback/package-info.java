@@ -1,8 +1,8 @@
 /**
- * Runs the application's callbacks in the order of the responses and events, away from the I/O thread ({@link
- * CallbackQueue}).
+ * Runs the application's callbacks in the order of the responses and events, away from the I/O thread
+ * ({@link CallbackQueue}).
  *
- * <p><b>Owner:</b> each class says. <b>Uses:</b> {@code client}, {@code transport}, {@code common}.
+ * <p><b>Owner:</b> stated in each class. <b>Uses:</b> {@code client}, {@code transport}, {@code common}.
  *
  * <p><b>Internal.</b> Any release may change this package.
  */

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client without Netty, against what its sockets have to bear. */
+/** Tests the socket handling of a client without Netty. */
 @PaddockTest
 @Timeout(120)
 class ShortLivedClientTest {

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One backup: a snapshot and what followed it, without a hole. Its folder could be the {@code dataDir} of a server. Immutable;
- * to go on with a backup makes another manifest.
+ * One backup: a snapshot and the transactions after it, without a gap. Its folder can serve as a server's
+ * {@code dataDir}. Immutable; extending a backup creates a new manifest.
  */
 record Backup(Path folder, Manifest manifest) {
 

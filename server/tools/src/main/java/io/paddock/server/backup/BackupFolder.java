@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A folder of backups, each in a folder that is named after the time at which it was begun. What is unfinished has another
- * name, and is removed by the next one who writes.
+ * A folder of backups. Each backup has a subfolder that is named after its start time. An unfinished backup has a
+ * prefix in its name, and the next writer deletes it.
  */
 record BackupFolder(Path folder) {
 

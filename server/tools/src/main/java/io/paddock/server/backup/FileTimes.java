@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 
-/** Tells since when a file has been in its place. Tests replace it, because no program can set a file's ctime. */
+/**
+ * Returns the time since which a file has been at its path. Tests replace it, because no program can set a file's
+ * ctime.
+ */
 interface FileTimes {
 
     /** Returns a time in ms since which the file has not been written, moved or replaced. */

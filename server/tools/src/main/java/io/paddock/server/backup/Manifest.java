@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What belongs to a backup, as a text file that {@code sha256sum -c} reads, too. Its last line has the sum of those before it,
- * so that one that was cut off is known. Immutable.
+ * Lists the files of a backup, in a text format that {@code sha256sum -c} also reads. The last line has the checksum of
+ * the earlier lines, which reveals a truncated manifest. Immutable.
  *
  * @param first the state of the snapshot
  * @param last the last transaction
- * @param lastChecksum of the last transaction, by which the server's log is known again; 0 if the snapshot is all there is
- * @param files relative to the folder of the backup, in the order in which they were added
+ * @param lastChecksum identifies the last transaction in the server's log; 0 if the backup has only a snapshot
+ * @param files relative to the backup's folder, in the order in which they were added
  */
 record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {
 

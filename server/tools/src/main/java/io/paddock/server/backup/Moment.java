@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
 /**
- * Up to where a history is wanted: everything with no later zxid, and no later time. Immutable.
+ * The point to restore to. It includes each transaction that has neither a later zxid nor a later time. Immutable.
  *
  * @param zxid {@link Long#MAX_VALUE} if only the time counts
  * @param timeMs {@link Long#MAX_VALUE} if only the zxid counts

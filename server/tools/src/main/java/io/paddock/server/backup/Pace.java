@@ -2,7 +2,7 @@ package io.paddock.server.backup;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Holds a copy back, so that the disk has time for the log of the server beside it. Used by one thread. */
+/** Limits the rate of a copy, to leave disk bandwidth for the running server's log. Used by one thread. */
 final class Pace {
 
     /** As fast as it goes. */

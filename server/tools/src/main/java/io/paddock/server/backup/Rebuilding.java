@@ -14,10 +14,10 @@ import io.paddock.server.txn.Txn;
 import java.io.IOException;
 
 /**
- * Makes the tree of a moment out of a backup: the snapshot, and the transactions behind it up to that moment.
+ * The tree at a given moment, rebuilt from a backup's snapshot and the transactions up to that moment.
  *
- * @param timeMs when the last of them was made
- * @param digestFits whether the tree has the digest that its server logged there; null if that cannot be told
+ * @param timeMs the time of the last applied transaction
+ * @param digestFits whether the tree matches the digest that the server logged at that point; null if unknown
  */
 record Rebuilding(Tree tree, long timeMs, Boolean digestFits) {
 

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Sums of files and texts, in hexadecimal. */
+/** SHA-256 checksums of files and texts, in hexadecimal. */
 final class Sha256 {
 
     private static final int BUFFER_BYTES = 256 << 10;

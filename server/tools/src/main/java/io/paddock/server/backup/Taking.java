@@ -27,11 +27,12 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Copies the history of a server that may run, roll its log, remove old files and be cut back by its leader meanwhile. Used
- * once.
+ * Copies a server's history into a backup. Meanwhile the server may run, roll its log, purge old files, or truncate its
+ * log at the leader's request. Used once.
  *
- * <p>A log does not show that the server ran on other files for a while, as it does between a restore and its undo. So a take
- * covers only the time since the server's snapshots have been in place, and no time that the folder has for another history.
+ * <p>A log does not show that the server ran on other files for a while, as it does between a restore and its undo. So
+ * a run covers only the time since the server's snapshots have been in place, and no time that the folder has for
+ * another history.
  */
 final class Taking {
 
@@ -43,7 +44,7 @@ final class Taking {
 
     private static final int COPY_BYTES = 256 << 10;
 
-    /** What was done, for people. */
+    /** The result of a run, for the command's output. */
     record Taken(Backup backup, boolean isNew, long transactions) {}
 
     private final Disk disk = FileDisk.ownerOnly();
@@ -281,8 +282,8 @@ final class Taking {
 
     /**
      * @param file null if there was nothing to add
-     * @param superseded whether the server went on from a snapshot that this log does not lead to: after a restore, or after it
-     *     received the leader's snapshot
+     * @param superseded whether the server continued from a snapshot that this log does not lead to: after a restore,
+     *     or after it received the leader's snapshot
      */
     private record Added(Path file, long count, Point last, long lastChecksum, boolean superseded) {}
 

@@ -1,22 +1,23 @@
 /**
- * The backup room: copies of a server's history while it runs, and the way back to any moment in them.
+ * Online backups of a server's history, and restores to any moment that they cover.
  *
  * <ul>
- *   <li>{@link BackupFolder} is a folder of {@link Backup}s. Each holds a snapshot and all transactions behind it, as a
- *       {@code dataDir} does, and a {@link Manifest} that says what belongs to it.
- *   <li>{@link Taking} begins one, or adds what is new to the newest, in a file of its own: what was written is never
- *       touched again.
- *   <li>{@link BackupSelection} finds the backup for a zxid or a time; a {@link Period} says which times a backup covers.
- *   <li>{@link Rebuilding} makes the tree of a {@link Moment}; {@link BackupActions} puts it in the place of a server's data, or
- *       {@code SubtreeExport} writes a part of it for an import into a living server.
+ *   <li>A {@link BackupFolder} holds {@link Backup}s. Like a {@code dataDir}, each backup has a snapshot and all
+ *       transactions after it. Its {@link Manifest} lists the files.
+ *   <li>{@link Taking} starts a backup, or adds the new transactions to the newest backup in a separate file. It never
+ *       changes a snapshot or log that it has written.
+ *   <li>{@link BackupSelection} finds the backup for a zxid or a time. A {@link Period} says which times a backup
+ *       covers.
+ *   <li>{@link Rebuilding} is the tree at a {@link Moment}. {@link BackupActions} replaces a server's data with that
+ *       tree, or {@code SubtreeExport} writes a subtree for an import into a running server.
  * </ul>
  *
- * <p><b>Only what is committed is taken.</b> A member logs proposals before a quorum has them, and may have to cut them off
- * again. Whoever calls asks the server first how far it has applied, and nothing beyond that is copied: so a backup never
- * holds what did not happen, and can always be gone on with. It is gone on with only if its last transaction is found in the
- * server's log, the same to the byte.
+ * <p><b>A backup holds only committed transactions.</b> A server logs proposals before a quorum has them, and may have
+ * to truncate them later. So the caller first asks the server for its last applied zxid, and no later transaction is
+ * copied. A truncation therefore never prevents the extension of a backup. A backup is extended only if the server's
+ * log has the backup's last transaction, byte for byte.
  *
- * <p><b>Owner:</b> the main thread of {@link BackupActions}; one such process at a time works on a folder. <b>Uses:</b> {@code
- * storage}, {@code tree}, {@code txn}, {@code common}.
+ * <p><b>Owner:</b> the main thread of {@link BackupActions}; one such process at a time works on a folder. <b>Uses:</b>
+ * {@code storage}, {@code tree}, {@code txn}, {@code common}.
  */
 package io.paddock.server.backup;

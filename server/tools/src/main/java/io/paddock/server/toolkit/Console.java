@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What a program has around it, and how it ends.
+ * Holds a tool's streams, and turns its failures into messages and exit codes.
  *
- * @param err for people
- * @param progress while nothing is written that a person sees
+ * @param err receives messages for the user
+ * @param progress is shown while no output goes to the terminal
  * @param outIsSeen whether standard output is a terminal
  */
 record Console(InputStream in, TextOutput out, PrintStream err, Progress progress, boolean outIsSeen) {

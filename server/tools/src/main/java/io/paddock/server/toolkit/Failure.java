@@ -1,6 +1,6 @@
 package io.paddock.server.toolkit;
 
-/** Ends a program with a message for whoever called it. */
+/** Makes a tool exit with a message for the user. */
 final class Failure extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -8,7 +8,9 @@ import io.paddock.server.storage.log.LogCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Writes a copy of a log that ends with a given transaction. What is damaged behind that does no harm. Used once. */
+/**
+ * Writes a copy of a log that ends with a given transaction. Corruption after that transaction is ignored. Used once.
+ */
 final class LogChop {
 
     private final Console console;

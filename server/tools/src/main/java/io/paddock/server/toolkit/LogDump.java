@@ -16,8 +16,8 @@ import java.util.NoSuchElementException;
 import java.util.Scanner;
 
 /**
- * Shows every transaction of a log. To recover means to write a copy in which checksums are right; then only transactions are
- * shown whose checksum was not, unless all are wanted. Used once.
+ * Prints every transaction of a log. In recovery mode, it writes a copy with corrected checksums, and prints only the
+ * transactions with wrong checksums unless verbose output is on. Used once.
  */
 final class LogDump {
 

@@ -4,7 +4,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.log.InspectedLog;
 import java.nio.file.Path;
 
-/** The words for what is wrong with a log: where, what, what is lost, what to do. */
+/** The messages for faults in a log: the position, the fault, what is lost, and what to do. */
 final class LogFindings {
 
     private LogFindings() {}

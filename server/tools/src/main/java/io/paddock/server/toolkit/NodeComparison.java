@@ -3,9 +3,9 @@ package io.paddock.server.toolkit;
 import java.io.IOException;
 
 /**
- * Compares sorted znodes of two trees, and shows those that differ by more than is of no interest.
+ * Compares the sorted znodes of two trees, and prints those whose difference exceeds a threshold.
  *
- * @param debug shows each step of the comparison, and like {@code interactive} also what does not differ
+ * @param debug prints each step and, like {@code interactive}, also the znodes within the thresholds
  */
 record NodeComparison(
         TextOutput out,

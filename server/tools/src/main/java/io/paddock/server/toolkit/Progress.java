@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.Locale;
 
 /**
- * Tells a person at a terminal how far a program is: one line that is written over, from the second second on. Used by one
+ * Shows a tool's progress on a terminal, in one line that it overwrites. The line appears after 1 s. Used by one
  * thread.
  */
 public final class Progress {

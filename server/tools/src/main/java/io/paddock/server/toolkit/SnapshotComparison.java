@@ -11,8 +11,8 @@ import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 
 /**
- * Shows what has grown between two snapshots, behind {@code zkSnapshotComparer.sh} (operations, section 7.7): depth by depth,
- * the znodes below which there are more bytes or znodes than before, or fewer.
+ * Implements {@code zkSnapshotComparer.sh} (operations, section 7.7). For each depth, it prints the znodes whose
+ * subtrees have grown or shrunk between two snapshots, in bytes or in znodes.
  */
 public final class SnapshotComparison {
 

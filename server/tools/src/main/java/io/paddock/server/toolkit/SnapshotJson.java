@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
 
-/** A snapshot as an export of the disk usage viewer ncdu: {@code ncdu -f FILE} then shows where the data is. Used once. */
+/**
+ * Prints a snapshot in the export format of the disk usage viewer ncdu. {@code ncdu -f FILE} then shows which subtrees
+ * hold the data. Used once.
+ */
 final class SnapshotJson implements TreeWalk.Visitor {
 
     /** A number for each znode, as the viewer takes those with equal ones for the same file. */

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a snapshot for the programs of this room, or says what is wrong with it. */
+/** Reads a snapshot for the tools of this package, or explains why it is unusable. */
 final class SnapshotSource {
 
     /** Makes a tree or an outline from the bytes and the name of a file. */

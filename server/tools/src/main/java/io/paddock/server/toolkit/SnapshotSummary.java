@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Shows how many znodes and bytes lie below each znode that has children, behind {@code
- * zkSnapshotRecursiveSummaryToolkit.sh} (operations, section 7.8).
+ * Implements {@code zkSnapshotRecursiveSummaryToolkit.sh} (operations, section 7.8). It prints the number of znodes and
+ * bytes below each znode that has children.
  */
 public final class SnapshotSummary {
 

@@ -9,7 +9,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The lines of a snapshot: eleven for each znode, one for each session. Used once. */
+/** Prints a snapshot as text: 11 lines per znode and 1 line per session. Used once. */
 final class SnapshotText implements TreeWalk.Visitor {
 
     private final Console console;

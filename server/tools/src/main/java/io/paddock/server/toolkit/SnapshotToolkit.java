@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** Shows a snapshot, behind {@code zkSnapShotToolkit.sh} (operations, section 7.6). */
+/** Implements {@code zkSnapShotToolkit.sh}, which prints a snapshot (operations, section 7.6). */
 public final class SnapshotToolkit {
 
     private static final String USAGE = """

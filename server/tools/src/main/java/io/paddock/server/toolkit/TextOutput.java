@@ -8,8 +8,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Standard output for a million lines: text is gathered and written in large pieces. Used by one thread, which ends it with
- * {@link #flush}.
+ * Buffers standard output and writes it in large blocks, because a tool may print a million lines. Used by one thread,
+ * which calls {@link #flush} at the end.
  */
 final class TextOutput {
 

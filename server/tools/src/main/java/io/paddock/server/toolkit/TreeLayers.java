@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The znodes of each depth, sorted by their paths. Only siblings are ever compared: of two znodes with different parents the
- * parents' paths decide, with the slash that follows them, for names have none. Hence two orders for each depth: that of the
- * paths, and that of the paths with a slash behind, which is the order for the children. Immutable.
+ * The znodes of each depth, sorted by path. Immutable.
+ *
+ * <p>Only siblings are compared. Names contain no slash, so znodes with different parents sort like their parents'
+ * paths with a trailing slash. Each depth therefore has two orders: by path for the znodes themselves, and by path with
+ * a trailing slash for their children.
  */
 final class TreeLayers {
 

@@ -9,13 +9,13 @@ import java.util.PrimitiveIterator;
 import java.util.Set;
 
 /**
- * Goes through a tree depth first, the children of each znode in the order in which the original shows them. That is the order
- * of its hash table, which follows from the names and from the order in which the snapshot has them: so the same table is
- * built here, for one znode at a time. Used by one thread.
+ * Walks a tree depth-first, and visits children in the order in which ZooKeeper's tools print them. That is the order
+ * of ZooKeeper's hash table, which depends on the names and on their order in the snapshot. So this class builds the
+ * same table, for one znode at a time. Used by one thread.
  */
 final class TreeWalk {
 
-    /** Told of each znode in turn. */
+    /** Receives each znode of the walk. */
     interface Visitor {
         /** Answers whether to go on to its children. */
         boolean enter(int node, String path, int level) throws IOException;

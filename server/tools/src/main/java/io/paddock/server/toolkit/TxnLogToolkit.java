@@ -11,7 +11,10 @@ import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 
-/** Shows a transaction log, repairs its checksums, or cuts it, behind {@code zkTxnLogToolkit.sh} (operations, section 7.5). */
+/**
+ * Implements {@code zkTxnLogToolkit.sh}, which prints a transaction log, repairs its checksums, or truncates it
+ * (operations, section 7.5).
+ */
 public final class TxnLogToolkit {
 
     private static final Options OPTIONS = new Options()

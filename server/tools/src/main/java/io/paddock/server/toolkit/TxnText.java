@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A transaction as a line of the original's tool (operations, section 7.5). Two forms are mixed in it: what has data shows
- * it as it is, all else stands as the original prints a record of its own, with a quote in front of each text. Used by one
- * thread.
+ * Formats a transaction as ZooKeeper's tool does (operations, section 7.5). A transaction with data shows that data
+ * unescaped. Every other transaction has ZooKeeper's text format for records, with a quote before each string. Used by
+ * one thread.
  */
 final class TxnText {
 

@@ -7,7 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file that is read, and whose reading is told as progress. Used by one thread. */
+/** A read-only file that reports its read position as progress. Used by one thread. */
 public final class WatchedFile implements DiskFile {
 
     private final FileChannel channel;

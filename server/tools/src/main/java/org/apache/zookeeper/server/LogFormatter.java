@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.paddock.server.toolkit.TxnLogToolkit;
 
-/** The name that manuals of ZooKeeper up to release 3.5 have for reading a transaction log: {@code LogFormatter FILE}. */
+/** The main class that prints a transaction log in ZooKeeper's manuals up to release 3.5: {@code LogFormatter FILE}. */
 public final class LogFormatter {
 
     private LogFormatter() {}

@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.paddock.server.toolkit.SnapshotComparison;
 
-/** The name that scripts written for ZooKeeper call to compare snapshots (operations, section 7.7). */
+/** Compares snapshots, under the class name that scripts for ZooKeeper use (operations, section 7.7). */
 public final class SnapshotComparer {
 
     private SnapshotComparer() {}

@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.paddock.server.toolkit.SnapshotToolkit;
 
-/** The name that scripts written for ZooKeeper call to read a snapshot (operations, section 7.6). */
+/** Prints a snapshot, under the class name that scripts for ZooKeeper use (operations, section 7.6). */
 public final class SnapshotFormatter {
 
     private SnapshotFormatter() {}

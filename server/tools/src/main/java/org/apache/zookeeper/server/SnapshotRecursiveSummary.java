@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.paddock.server.toolkit.SnapshotSummary;
 
-/** The name that scripts written for ZooKeeper call to sum up a snapshot (operations, section 7.8). */
+/** Summarizes a snapshot, under the class name that scripts for ZooKeeper use (operations, section 7.8). */
 public final class SnapshotRecursiveSummary {
 
     private SnapshotRecursiveSummary() {}

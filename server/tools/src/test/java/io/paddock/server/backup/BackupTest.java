@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Backups of a history that goes on, and the way back; without a server. */
+/** Backups and restores of a growing history, without a server. */
 class BackupTest {
 
     private record Outcome(int exitCode, String out, String err) {}

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** What a program of this room answered. */
+/** The exit code and the output of one run of a tool. */
 record Called(int exitCode, String out, String err) {
 
     static Called program(Console.Program program, Object... arguments) {

@@ -19,7 +19,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the tools for snapshots do where Apache's end in a trace. For the rest they are compared with those. */
+/**
+ * The snapshot tools, on input that makes ZooKeeper's tools fail with a stack trace. Other tests compare the output of
+ * both products.
+ */
 class SnapshotToolsTest {
 
     @TempDir

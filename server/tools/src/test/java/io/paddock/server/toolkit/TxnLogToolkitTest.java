@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the tool for logs repairs and cuts. That it shows what Apache's does, byte by byte, is tested beside Apache's. */
+/**
+ * Repair and truncation by the transaction log tool. Other tests compare its output with ZooKeeper's, byte for byte.
+ */
 class TxnLogToolkitTest {
 
     @TempDir

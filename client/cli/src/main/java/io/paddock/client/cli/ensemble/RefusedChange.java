@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Why an ensemble has called a change of its members bad. The protocol has one number for all reasons, so the usual ones are looked for
- * again here, for the servers of any make.
+ * Explains why an ensemble has rejected a reconfiguration as invalid. The protocol has one error code for all causes,
+ * so this class checks the usual causes itself. It works with Paddock and ZooKeeper servers.
  */
 public final class RefusedChange {
 

@@ -18,7 +18,7 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Learns of each write that a dry run would make. */
+    /** Receives each write that a dry run would make. */
     public interface Preview {
         void onWrite(String path, boolean replaces);
     }

@@ -4,7 +4,10 @@ import io.paddock.client.Client;
 import io.paddock.client.Tls;
 import java.nio.file.Path;
 
-/** Connects by TLS, with a certificate of its own. It is only compiled: the tests of TLS have stores and servers of theirs. */
+/**
+ * Connects over TLS with a client certificate. This example is only compiled; the TLS tests have their own stores and
+ * servers.
+ */
 public final class TlsConnection {
 
     private TlsConnection() {}

@@ -8,7 +8,7 @@ import io.paddock.client.ClientBuilder;
 import io.paddock.client.micrometer.ClientMetrics;
 import io.paddock.client.micrometer.ClientTraces;
 
-/** A client under the eyes of Micrometer. */
+/** Instruments a client with Micrometer. */
 public final class WatchedClientExample {
 
     private WatchedClientExample() {}

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects what the pages of a search say about themselves: how far back they see, and what may be missing. Used by the main thread. */
+/**
+ * Collects the coverage of a search from its pages: how far back the logs reach, and what may be missing. Used by the
+ * main thread.
+ */
 final class SearchSummary {
 
     private final Set<Object> gaps = new LinkedHashSet<>();

@@ -7,7 +7,7 @@ import io.paddock.server.toolkit.WatchedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Changes nothing, and shows how much of the current file has been read. Used by one thread. */
+/** A read-only disk that shows how much of the current file has been read. Used by one thread. */
 final class MeteredDisk extends ReadOnlyDisk {
 
     private final Progress progress;

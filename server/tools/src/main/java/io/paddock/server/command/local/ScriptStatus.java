@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A server's state in the words of {@code zkServer.sh status}.
+ * A server's state as {@code zkServer.sh status} prints it.
  *
  * @param used the response to that command; may be empty
  * @param failure null if a response arrived

@@ -34,7 +34,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The configuration of a server that is to become a member: what somebody has written there stays, but for the members. */
+/**
+ * The configuration file of a server that is about to join an ensemble. A rewrite keeps the operator's settings, except
+ * for the membership.
+ */
 record ServerFile(Path file, Path defaultData, String text, Properties values) {
 
     private static final String EVERYWHERE = "0.0.0.0";

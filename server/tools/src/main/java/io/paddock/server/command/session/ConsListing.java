@@ -10,8 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads what ZooKeeper tells about its connections. It has no identities, bytes, watches or ephemerals. Its request rate is the average since the
- * client connected, including pings. Connections without a session, and malformed entries, are left out.
+ * Parses ZooKeeper's list of connections. The list has no identities, bytes, watches or ephemerals. Its request rate is
+ * the average since the client connected, including pings. Connections without a session, and malformed entries, are
+ * left out.
  */
 final class ConsListing {
 

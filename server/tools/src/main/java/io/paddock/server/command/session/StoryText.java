@@ -12,7 +12,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Prints a session's story for a person. The verdict comes after the events, where it stays on the screen. */
+/** Prints a session's history as text. The verdict comes after the events, where it stays on the screen. */
 record StoryText(Terminal terminal, ZoneId zone) {
 
     private static final DateTimeFormatter TIME =

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param command the subcommand; empty if there is none
  * @param options the values of {@code --config} and of the connection's options, by their long names
  * @param arguments the subcommand's other arguments
- * @param rest the words from {@code --} on, or the shell's command
+ * @param rest the arguments from {@code --} on, or the shell's command
  */
 record Invocation(String command, Map<String, String> options, List<String> arguments, List<String> rest) {
 

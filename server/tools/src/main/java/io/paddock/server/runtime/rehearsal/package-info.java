@@ -1,8 +1,8 @@
 /**
- * The rehearsal room: whole servers that live for seconds in a process of their own, so that Java records the classes
- * which a start needs.
+ * Warm-up for the CDS archive: runs complete servers for a few seconds in a separate process, so that the JVM records
+ * the classes that a start needs.
  *
- * <p>{@link Rehearsal} is started by {@code zkServer.sh} and {@code zkEnv.sh}. What a member does in memory to be ready
- * to lead is in {@code member}. <b>Uses:</b> the assembly, {@code settings}. Nobody depends on this one.
+ * <p>{@code zkServer.sh} and {@code zkEnv.sh} start {@link Rehearsal}. The in-memory warm-up that prepares a server to
+ * lead is in {@code member}. <b>Uses:</b> {@code runtime}, {@code settings}. No package depends on this package.
  */
 package io.paddock.server.runtime.rehearsal;

@@ -1,6 +1,6 @@
 package org.apache.zookeeper.server.persistence;
 
-/** The name that scripts written for ZooKeeper call to read a transaction log (operations, section 7.5). */
+/** Reads a transaction log, under the class name that scripts for ZooKeeper use (operations, section 7.5). */
 public final class TxnLogToolkit {
 
     private TxnLogToolkit() {}

@@ -1,2 +1,2 @@
-/** The transaction log tool by ZooKeeper's name. */
+/** The transaction log tool under ZooKeeper's class name. */
 package org.apache.zookeeper.server.persistence;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a server that becomes a member brings along in its files. */
+/** How a joining server's existing files are read and rewritten. */
 class ServerFileTest {
 
     @TempDir

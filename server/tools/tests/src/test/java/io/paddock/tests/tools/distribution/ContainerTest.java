@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The steps of the image: what is done when it is built, and the life of a container, without an engine for containers. The
- * configuration is that of ZooKeeper's official image.
+ * Runs the image's build steps and a container's lifecycle without a container engine. The configuration is that of
+ * ZooKeeper's official image.
  */
 @Tag("long")
 class ContainerTest extends WithOneServer {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Supervisors, units and images on a machine where no folder for logs, data or pid files is yet, or is any more. */
+/** Supervisors, units and images on a machine where the directories for logs, data or PID files are missing. */
 @Tag("long")
 class NewMachineTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts of users that source {@code zkEnv.sh}, or look into {@code lib}, as they do with ZooKeeper's. */
+/** Users' scripts that source {@code zkEnv.sh} or list {@code lib}, as they do with ZooKeeper. */
 class OwnScriptsTest extends WithOneServer {
 
     @Override

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The scripts read a file that an editor of Windows, or of an old Mac, has saved as they read the same one saved here. */
+/** The scripts read a file from a Windows or classic Mac OS editor just as they read its Unix form. */
 class SavedByWindowsTest extends WithOneServer {
 
     enum Form {

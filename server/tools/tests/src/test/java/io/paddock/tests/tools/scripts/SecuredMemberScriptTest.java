@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code zkMember.sh} where clients have to log in, and each member has a certificate for its own host. */
+/** {@code zkMember.sh} where clients must authenticate, and each member has a certificate for its own host. */
 @Tag("long")
 class SecuredMemberScriptTest {
 

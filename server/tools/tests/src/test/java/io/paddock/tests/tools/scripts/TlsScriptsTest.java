@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts of the packed distribution against a server with a port for TLS. */
+/** The distribution's scripts against a server with a TLS port. */
 @Tag("long")
 class TlsScriptsTest {
 

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs one of the tools for files on many of them, in a process of its own that has either Apache's classes or ours: a start
- * of Java for each would take minutes. Arguments: the class, and a file that has in each line where the output goes and the
- * arguments of the tool, with tabs between. The tool must not end the process.
+ * Runs a log or snapshot tool on many files in one process, with either ZooKeeper's or Paddock's classes. One JVM per
+ * file would take minutes.
+ *
+ * <p>The arguments are the tool's class and a list file. Each line of the list has an output file and the tool's
+ * arguments, separated by tabs. The tool must not exit the process.
  */
 final class ToolOnManyFiles {
 

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tools for logs and snapshots beside Apache's: the same words for the same files, and more where those end in a trace. */
+/**
+ * Compares the log and snapshot tools with ZooKeeper's. They print the same output for the same files, and an
+ * explanation where ZooKeeper's tools print a stack trace.
+ */
 @Tag("long")
 class ToolkitScriptsTest {
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code zkBackup.sh} beside a server that runs, and when a tree was deleted. */
+/** {@code zkBackup.sh} with a running server, and after the deletion of a subtree. */
 class ZkBackupScriptTest extends WithOneServer {
 
     @Test
