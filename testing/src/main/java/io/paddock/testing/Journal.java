@@ -26,7 +26,7 @@ final class Journal {
 
     String text() {
         synchronized (lines) {
-            String beginning = forgotten == 0 ? "" : "(" + forgotten + " lines before)\n";
+            String beginning = forgotten == 0 ? "" : "(" + forgotten + " earlier lines omitted)\n";
             return beginning + String.join("\n", lines);
         }
     }

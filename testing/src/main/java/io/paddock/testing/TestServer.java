@@ -158,7 +158,7 @@ public final class TestServer implements AutoCloseable {
 
     /** In production the process ends here, and with it all connections. */
     private void onFailure(Wires ofThatLife, Throwable cause) {
-        journal.add("server", "ends: " + cause.getMessage());
+        journal.add("server", "fails: " + cause.getMessage());
         ofThatLife.cutAll();
         memberWires.cutOff();
     }

@@ -168,7 +168,7 @@ final class Wire extends ChannelDuplexHandler {
         boolean writes = type != null && type.kind() == OpCode.Kind.WRITE && type != OpCode.CLOSE_SESSION;
         Break due = writes ? wires.takeBreak() : null;
         if (due == Break.BEFORE_WRITE) {
-            journal.add("test", "breaks the connection of " + name + " before the server has read that");
+            journal.add("test", "breaks the connection of " + name + " before the server reads the request");
             breakNow();
             return;
         } else if (due != null) {

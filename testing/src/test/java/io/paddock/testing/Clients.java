@@ -31,7 +31,7 @@ final class Clients implements AutoCloseable {
             for (SessionState state = null; state != wanted; ) {
                 state = states.poll(LIMIT_S, TimeUnit.SECONDS);
                 if (state == null) {
-                    throw new AssertionError("was not told of " + wanted);
+                    throw new AssertionError("the client did not report " + wanted);
                 }
             }
         }

@@ -35,7 +35,7 @@ final class Connector {
     /** True from when a connection was left for another server until the attempt there has ended. */
     private boolean moving;
 
-    private String lastFailure = "no attempt to connect has ended yet";
+    private String lastFailure = "no connection attempt has finished yet";
     private ScheduledFuture<?> nextAttempt;
 
     /** Null unless the client is connected to a read-only server. */
@@ -136,7 +136,7 @@ final class Connector {
     private void moveTo(Server server) {
         if (servers.contains(server)) {
             servers.prefer(server);
-            link.leave("another server takes writes");
+            link.leave("another server accepts writes");
         } else {
             searchWriter(); // The server was taken off the list meanwhile.
         }

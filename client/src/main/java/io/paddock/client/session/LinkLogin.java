@@ -74,7 +74,7 @@ final class LinkLogin {
                     + (byPassword ? ofPassword : "the Kerberos ticket was not accepted")
                     + ". See the server's log");
         } else if (code != 0) {
-            line.refused("the server answered the login with error " + code);
+            line.refused("the server rejected the SASL login with error " + code);
         } else if (talk.isComplete()) {
             line.loggedIn();
         } else if (token == null) {

@@ -112,7 +112,7 @@ final class LostWrites {
             if (from.equals(left)) {
                 return null;
             }
-            failOldest("the question to " + from.server() + " about the write failed with error " + code);
+            failOldest("asking " + from.server() + " for the write's result failed with error " + code);
             return continueIfDone();
         }
 

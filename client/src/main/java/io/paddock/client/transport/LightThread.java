@@ -43,7 +43,7 @@ final class LightThread implements IoThread {
     @Override
     public Pipe pipe(FrameChannel frames, String host, ChannelSetup setup) {
         if (setup != ChannelSetup.PLAIN) {
-            throw new IllegalStateException("a light loop has plain connections only");
+            throw new IllegalStateException("a light loop supports only plaintext connections");
         }
         return new SocketPipe(executor, frames);
     }

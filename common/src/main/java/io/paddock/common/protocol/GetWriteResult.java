@@ -20,7 +20,7 @@ public record GetWriteResult(int xid, OpCode type, long afterZxid) implements Cl
         int code = in.int32();
         OpCode type = OpCode.of(code);
         if (!TrackedXid.isTracked(xid) || type == null || !canTrack(type)) {
-            throw new MalformedRecord("a request with xid " + xid + " and type " + code + " is no tracked write");
+            throw new MalformedRecord("a request with xid " + xid + " and type " + code + " is not tracked");
         }
         return new GetWriteResult(xid, type, in.int64());
     }

@@ -27,6 +27,6 @@ public enum WriteStatus {
                 return status;
             }
         }
-        throw new MalformedRecord(code + " is no status of a write");
+        throw new MalformedRecord(code + " is not a valid write status");
     }
 }

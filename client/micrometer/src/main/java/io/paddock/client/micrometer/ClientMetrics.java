@@ -79,7 +79,7 @@ public final class ClientMetrics implements RequestListener, SessionListener {
     public Consumer<Throwable> onRequest(OpCode operation, String path) {
         Timer.Sample sample = Timer.start(registry);
         return failure -> sample.stop(Timer.builder("paddock.client.requests")
-                .description("From the call to its result")
+                .description("Time from a call to its result")
                 .tags(tags)
                 .tag("operation", Operations.name(operation))
                 .tag("outcome", Operations.outcome(failure))

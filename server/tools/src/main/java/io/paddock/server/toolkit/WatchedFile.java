@@ -31,17 +31,17 @@ public final class WatchedFile implements DiskFile {
 
     @Override
     public void write(long position, ByteBuffer from) {
-        throw new UnsupportedOperationException("the file is only read");
+        throw new UnsupportedOperationException("the file is read-only");
     }
 
     @Override
     public void truncate(long size) {
-        throw new UnsupportedOperationException("the file is only read");
+        throw new UnsupportedOperationException("the file is read-only");
     }
 
     @Override
     public void force() {
-        throw new UnsupportedOperationException("the file is only read");
+        throw new UnsupportedOperationException("the file is read-only");
     }
 
     @Override

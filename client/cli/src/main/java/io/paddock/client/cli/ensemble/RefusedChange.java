@@ -77,7 +77,7 @@ public final class RefusedChange {
                 String other = owners.put(address, member.getKey());
                 if (other != null) {
                     return "Server " + member.getKey() + " cannot have " + address + ": server " + other
-                            + " has it already.";
+                            + " already uses it.";
                 }
             }
         }

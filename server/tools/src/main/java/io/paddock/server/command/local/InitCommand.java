@@ -36,7 +36,7 @@ public final class InitCommand implements Subcommand, Aliased {
     @Option(names = "--force", arity = "0", description = "Delete the existing data.")
     boolean force;
 
-    @Option(names = "--configfile", paramLabel = "FILE", description = "Another file than zoo.cfg.")
+    @Option(names = "--configfile", paramLabel = "FILE", description = "A file other than zoo.cfg.")
     Path configFile;
 
     @Override

@@ -130,7 +130,7 @@ public final class MemberCommand implements Aliased {
             long id = place.id != null ? place.id : Objects.requireNonNullElse(file.id(), 1L);
             Peer self = file.withClients(new Peer(id, place.addresses(List.of()), true, null), null);
             file.write(self, List.of(), 0, Map.of());
-            server.print("Server " + id + " begins an ensemble. Other servers connect to it as "
+            server.print("Server " + id + " starts a new ensemble. Other servers connect to it as "
                     + self.addresses().get(0).host() + " (use --host <name> to change that)");
             if (hasProcess || !server.responds()) {
                 return server.run("restart");

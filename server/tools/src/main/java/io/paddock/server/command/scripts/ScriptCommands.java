@@ -68,7 +68,7 @@ public final class ScriptCommands {
                 command("dump", "Print a snapshot", SNAPSHOT, "-d: Print the data of each znode.", JSON),
                 command(
                         "summary",
-                        "Show how much lies below each znode",
+                        "Show the size of each subtree",
                         SNAPSHOT,
                         "PATH: Where to begin.",
                         "DEPTH: How many levels to show; 0 for all.",
