@@ -41,7 +41,7 @@ final class Load implements Runnable {
     /** Also read by the shutdown hook. */
     private volatile Session session;
 
-    /** A client that starts on the own server. */
+    /** A client that first connects to its assigned server. */
     private final class Session {
         final Client client;
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Znodes with ACLs of their own. The last entry of each list lets in the clients of the benchmark, which do not log in. */
+/**
+ * Workloads on znodes with custom ACLs. The last entry of each ACL grants access to the benchmark's clients, which do
+ * not authenticate.
+ */
 final class Acls {
     private static final Paths PATHS = TrafficServers.PATHS;
     private static final int CLIENTS = 50;

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What it costs a server to know who does what, under the cheapest requests that there are. Two runs differ by more than that, so it
- * is read from a profile of one: the share of the server's CPU time, the kernel's included, in the code that keeps that account. Needs
- * Linux's {@code perf}, and the right to sample the kernel.
+ * Measures the cost of tracking client activity, under the cheapest requests. Two runs differ by more than this cost,
+ * so the figure comes from the profile of one run: the tracking code's share of the server's CPU time, including kernel
+ * time. Needs Linux's {@code perf} and the permission to sample the kernel.
  */
 public final class ActivityCost {
 

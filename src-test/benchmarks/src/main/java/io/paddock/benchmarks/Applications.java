@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What applications do with the tree of {@link TrafficServers}: recipes and multis. */
+/** Application workloads on the tree of {@link TrafficServers}: recipes and multis. */
 final class Applications {
     private static final Paths PATHS = TrafficServers.PATHS;
     private static final int CLIENTS = 50;

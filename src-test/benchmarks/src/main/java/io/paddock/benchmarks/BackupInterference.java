@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** How long writes take while {@code zkBackup.sh} copies a large tree, and while it does not. Apache's server has nothing like it. */
+/** Measures write latency before and while {@code zkBackup.sh} copies a large tree. ZooKeeper has no such tool. */
 final class BackupInterference implements Workload {
 
     private static final int CLIENTS = 20;

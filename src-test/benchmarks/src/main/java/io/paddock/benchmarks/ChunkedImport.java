@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
-/** One client sends 200 writes of 2 KB at the pace of a client library, waits for all of them, and goes on. A latency is that of such a chunk. */
+/**
+ * One client sends 200 writes of 2 KB at the rate of a client library, waits for all responses, and repeats. Each
+ * recorded latency covers one such chunk.
+ */
 final class ChunkedImport {
     private static final int WRITES = 200;
     private static final int BYTES = 2_000;

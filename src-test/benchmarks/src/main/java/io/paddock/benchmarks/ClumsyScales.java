@@ -6,7 +6,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 
-/** What honest programs do that were written without a thought for the server. */
+/**
+ * Scaling workloads of clients that waste server resources by accident: abandoned sessions, and many credentials on one
+ * connection.
+ */
 final class ClumsyScales {
 
     /** Clients that are connected at a time. */

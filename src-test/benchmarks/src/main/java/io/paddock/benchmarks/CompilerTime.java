@@ -5,7 +5,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The CPU time of Java's compilers in another process, as Linux counts it for the threads that are alive. */
+/**
+ * The CPU time of the JIT compiler threads of another process, as Linux reports it. Threads that have exited do not
+ * count.
+ */
 final class CompilerTime {
 
     private CompilerTime() {}

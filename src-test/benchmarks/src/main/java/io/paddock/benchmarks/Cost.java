@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the servers of a contender have used up to a moment, or between two. */
+/** The CPU time and pause time of a contender's servers, as a running total or for an interval. */
 record Cost(long nanos, long cpuNanos, long compilerNanos, double pausedMillis, long stolenNanos) {
 
     private static final Path TIMES = Path.of("/proc/stat");

@@ -8,7 +8,7 @@ import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.wire.WireInput;
 import java.io.IOException;
 
-/** Reads a znode and writes it if it still has that version; begins anew if another was quicker. */
+/** Reads a znode and writes it with the version that was read. Retries if another client has written first. */
 final class CounterRecipe implements Dialogue {
     private final String counter;
     private final byte[] read;

@@ -12,8 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Keys and certificates for both servers and for the load, made anew: elliptic curves, TLS 1.3, and both sides show a certificate. The
- * stores are JKS files: Apache's server reads them for each new connection, and would need ten times as long for PKCS12.
+ * Generates elliptic-curve keys and certificates for both servers and the load generator, which use mutual TLS 1.3. The
+ * stores are JKS files, because ZooKeeper reads them for each new connection and would take ten times as long with
+ * PKCS12.
  */
 final class Encryption {
 

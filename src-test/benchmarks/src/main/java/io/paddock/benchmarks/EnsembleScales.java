@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** What comes all at once, and may cost an ensemble its leader. */
+/** Scaling workloads with bursts of writes or session expiries, which may cause a leader election. */
 final class EnsembleScales {
     private static final byte[] MEGABYTE = new byte[1_000_000];
     private static final int SESSIONS_AT_A_TIME = 1_000;

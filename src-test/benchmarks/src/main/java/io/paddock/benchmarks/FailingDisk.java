@@ -11,8 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The disk of one member falls behind for so many milliseconds, while clients of another write 100 KB at a time and the two others are a quorum without it. Needs
- * Linux and a C compiler.
+ * Stalls or slows the disk of one server, while clients of another server send writes of 100 KB. The two healthy
+ * servers form a quorum. The size of the {@link Scale} is the fault's duration in milliseconds. Needs Linux and a C
+ * compiler.
  */
 final class FailingDisk {
 
@@ -25,7 +26,7 @@ final class FailingDisk {
     private static final int WARMING_WRITES = 3_000;
     private static final byte[] DATA = new byte[100_000];
 
-    /** Each is the name of the file that brings it about. */
+    /** A file with the constant's name in the server's directory triggers the fault. */
     private enum Fault {
         /** No force ends. */
         STALLS,

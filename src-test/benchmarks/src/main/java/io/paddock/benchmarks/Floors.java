@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What no server gets below on this machine: the force of one record, and a virtual machine that does nothing. */
+/**
+ * Measures the lower bounds for any server on this machine: the fsync of one record, and the run time of an empty Java
+ * program.
+ */
 final class Floors implements Workload {
     private static final int FORCES = 5_000;
     private static final int RECORD_BYTES = 200;

@@ -9,7 +9,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** From the start of a follower's process to its first answered read: after it has missed writes, and after it has lost its disk. */
+/**
+ * Measures the time from the start of a follower's process to its first read response, after the follower has missed
+ * writes and after it has lost its disk.
+ */
 final class FollowerReturn implements Workload {
     private static final int MISSED = 50_000;
     private static final int ZNODES = 100_000;

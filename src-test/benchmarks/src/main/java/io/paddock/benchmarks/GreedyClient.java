@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
-/** The ways in which one connection takes all that it can get. */
+/** The ways in which one connection uses as much of a server's capacity as it can. */
 enum GreedyClient {
     NONE("None"),
     WRITES_AT_LEADER("Pipelines 1 MB writes at the leader"),

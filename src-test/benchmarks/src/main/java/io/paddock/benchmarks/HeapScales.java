@@ -13,7 +13,10 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Loads that a heap of 1 GB holds only if nothing is kept twice. Znodes have 100 KB, and take more than half of it, so the space limit is off. */
+/**
+ * Scaling workloads that fit in a heap of 1 GB only if the server keeps no second copy of the data. The znodes have
+ * 100 KB each and fill more than half of the heap, so the space limit is off.
+ */
 final class HeapScales {
     private static final int ZNODES = 6_000;
     private static final byte[] DATA = new byte[100_000];

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 
-/** The ways in which clients come. */
+/** Load patterns, such as closed loop, open loop, reconnects and session churn. */
 final class Loads {
     private static final int PING_MS = 1_000;
     private static final int WRITES_PER_SECOND = 500;

@@ -8,7 +8,7 @@ import io.paddock.common.wire.WireInput;
 import java.io.IOException;
 import java.util.UUID;
 
-/** Takes a lock and gives it back at once, with the requests and the names of Curator's mutex. */
+/** Acquires a lock and releases it at once, with the same requests and znode names as Curator's mutex. */
 final class LockRecipe implements Dialogue {
     private static final int SEQUENCE_DIGITS = 10;
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Loads of a few clients on znodes of 100 KB, as configurations and schemas are. The data is that of the folders, which no other load reads. */
+/**
+ * Workloads of a few clients on znodes of 100 KB, such as configurations and schemas. The data is stored in the folder
+ * znodes, which no other workload reads.
+ */
 final class LongData {
     static final int CONNECTIONS = 8;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Znodes with many children, as registries of services and queues are. */
+/** Workloads on znodes with many children, such as service registries and queues. */
 final class LongLists {
     private static final String REGISTRY = "/registry";
     private static final String PARTS = "/parts";

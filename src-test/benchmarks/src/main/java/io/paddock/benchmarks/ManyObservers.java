@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What many observers cost their leader, with observer masters and without. The three voters are processes, of Paddock or of Apache
- * ZooKeeper. The observers are the same for both: servers of Paddock without a log inside this process, as one machine does not bear so
- * many virtual machines. Needs the loopback addresses of Linux. Arguments: observers (100), writes per second (100).
+ * Measures what many observers cost the leader, with and without observer masters. The three voters are Paddock or
+ * ZooKeeper processes. In both cases the observers are Paddock servers without a transaction log. They run in this
+ * process, because one machine cannot run so many JVMs. Needs Linux's loopback addresses.
+ *
+ * <p>Arguments: observers (default 100), writes per second (default 100).
  */
 public final class ManyObservers {
 

@@ -23,12 +23,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * How long writes wait while an ensemble changes, in one of Paddock's and in one of Apache ZooKeeper's: its three members are replaced
- * one after the other, then its leader hands over again and again. For Paddock also while epochs end.
- * And how long a new server takes from its start to its vote, with a million znodes to get.
+ * Measures write latency while a Paddock or ZooKeeper ensemble changes. The three members are replaced one after the
+ * other, and then the leadership is transferred repeatedly. For Paddock, the benchmark also covers zxid rollovers. It
+ * also measures the time from a new server's start until that server is a voter, with a million znodes to transfer.
  *
- * <p>Argument: writes per second during the replacement. Without it, half of what Apache's ensemble does for one client at a follower,
- * with 50 requests on their way.
+ * <p>Argument: writes per second during the replacement. The default is half of ZooKeeper's throughput for one client
+ * at a follower with 50 requests in flight.
  */
 public final class MemberReplacement {
 

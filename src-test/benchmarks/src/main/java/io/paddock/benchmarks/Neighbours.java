@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Clients that have nothing to do with a load, and should cost it nothing. The load has the first of the targets. */
+/**
+ * Background clients that are unrelated to the measured load and should not slow it down. The measured load uses the
+ * first target.
+ */
 final class Neighbours {
     private static final String QUEUE = "/queue";
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** The lines of one member carry nothing for a while. Each round has a new ensemble: a server may learn from an outage. */
+/**
+ * Cuts one server off from the other servers for a while. Each round has a new ensemble, because an outage may change a
+ * server's later behaviour.
+ */
 final class Outages implements Workload {
     /** Well within {@code syncLimit}. */
     private static final Duration SHORT = Duration.ofSeconds(3);

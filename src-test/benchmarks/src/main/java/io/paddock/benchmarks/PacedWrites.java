@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Writes at a steady pace, whether they are answered or not. A latency counts from when a write was due, so nobody is forgotten who would
- * have come while others waited.
+ * Sends writes at a fixed rate, without waiting for responses. Latency counts from a write's scheduled time, which
+ * avoids coordinated omission.
  */
 public final class PacedWrites implements AutoCloseable {
 
@@ -17,7 +17,7 @@ public final class PacedWrites implements AutoCloseable {
     private static final byte[] DATA = new byte[100];
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
-    /** Since the last one was taken. */
+    /** The measurements since the previous call of {@link PacedWrites#take}. */
     public record Result(Histogram latencyNanos, double longestGapMillis, long failed) {
         public double p99Millis() {
             return latencyNanos.getValueAtPercentile(99) / 1e6;

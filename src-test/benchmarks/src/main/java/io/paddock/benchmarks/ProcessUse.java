@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What Linux has counted for some processes up to a moment, or between two. Of threads only those count that are alive.
+ * Linux's scheduler statistics for some processes, as a running total or for an interval. Threads that have exited do
+ * not count.
  *
- * @param runs how often a thread was given a core
+ * @param runs how often a thread was scheduled on a core
  */
 record ProcessUse(long cpuNanos, long runs) {
 

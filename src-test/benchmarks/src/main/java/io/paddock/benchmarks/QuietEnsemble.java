@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** What three servers cost as most of them live: never busy, with a few sessions that ping, and a few writes or none. Linux only. */
+/**
+ * Measures the resource use of three mostly idle servers, with a few sessions that ping and few or no writes. Linux
+ * only.
+ */
 final class QuietEnsemble implements Workload {
     private static final Paths PATHS = new Paths(1_000, 100);
     private static final int SESSIONS = 30;

@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** What a light load notices of much that only is there, and that a server looks after now and then. */
+/**
+ * Scaling workloads with many idle sessions or containers. They measure the server's periodic work and its effect on a
+ * light load.
+ */
 final class QuietScales {
     private static final int PING_MS = 10_000;
     private static final int PER_SECOND = 2_000;

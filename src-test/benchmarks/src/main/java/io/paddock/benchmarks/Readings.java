@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The samples of all quantities of one workload, in the order in which they first came. Owned by the workload. */
+/**
+ * The samples of all quantities of one workload. The quantities are in the order of their first samples. Owned by the
+ * workload.
+ */
 final class Readings {
     private record Quantity(String name, Aim aim) {}
 

@@ -5,8 +5,10 @@ import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Work;
 import java.util.List;
 
-/** One session owns ephemerals in each folder, as the agent of a registry of services does, and asks for those of one folder. The
- * CPU time of a round includes their creation and removal. */
+/**
+ * One session owns ephemeral znodes in each folder, like the agent of a service registry, and lists its ephemerals in
+ * one folder. The CPU time of a round includes creating and deleting them.
+ */
 final class Registrations {
     private static final Paths PATHS = TrafficServers.PATHS;
     private static final int MANY = 10_000;

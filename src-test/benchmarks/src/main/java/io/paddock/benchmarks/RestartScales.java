@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Starts whose time is in bytes, and not in znodes. */
+/** Scaling workloads for restarts whose duration depends on the bytes to load, rather than on the number of znodes. */
 final class RestartScales {
     private static final int WRITERS = 8;
     private static final int LOGGED_ZNODES = 100;

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Something at its usual size and at ten times that, on new servers each time: no figure should grow more than tenfold. */
+/**
+ * Runs a workload at its usual size and at ten times that size, each on new servers. No figure should grow more than
+ * tenfold.
+ */
 final class Scale implements Workload {
-    /** What is done at one size. */
+    /** Runs the workload at one size. */
     @FunctionalInterface
     interface Script {
         void play(Trial trial) throws IOException;

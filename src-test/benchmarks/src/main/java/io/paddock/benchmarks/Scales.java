@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What is tried at ten times its usual size. */
+/** Lists all {@link Scale} workloads, and implements the basic ones. */
 final class Scales {
     private static final int PER_MULTI = 100;
     private static final int MULTIS_OUTSTANDING = 16;

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** Forces that take as long as those of a disk in a cloud, or of one that turns: the same for every server. Needs Linux and a C compiler. */
+/**
+ * Delays each fsync, to simulate a cloud disk or a spinning disk. All servers get the same delay. Needs Linux and a C
+ * compiler.
+ */
 final class SlowDisk {
 
     private static final String NAME = "slow-disk";

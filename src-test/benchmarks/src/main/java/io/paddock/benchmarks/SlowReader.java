@@ -3,7 +3,7 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 
-/** A client that has asked for far more than it takes, as one does whose process stands still. */
+/** A client that sends many requests and does not read the responses, as if its process had paused. */
 final class SlowReader {
     /** More than a server has outstanding before it stops reading. */
     private static final int REQUESTS = 3_000;

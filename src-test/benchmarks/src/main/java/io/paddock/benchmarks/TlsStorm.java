@@ -11,8 +11,9 @@ import java.util.concurrent.CompletionException;
 import org.HdrHistogram.Histogram;
 
 /**
- * Thousands of clients come at once, each with a handshake and a new session, as they do behind a network that was away: what a
- * handshake costs the server, how long it is until everybody is served, and what those notice who were there.
+ * Thousands of clients connect at once, as after a network outage, each with a TLS handshake and a new session.
+ * Measures the server's CPU time per handshake, the time until all clients have a session, and the effect on clients
+ * that were already connected.
  */
 final class TlsStorm implements Workload {
 

@@ -11,7 +11,7 @@ final class TrafficEnsembles implements AutoCloseable {
     /** The compilers of three virtual machines share the processors with the load. */
     private static final long WARM_NANOS = 12_000_000_000L;
 
-    /** Where the clients are. */
+    /** The servers that the clients connect to. */
     enum Entrance {
         LEADER,
         FOLLOWER,

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.HdrHistogram.Histogram;
 
-/** One contender at one size of a {@link Scale}, and where its figures go. */
+/** One run of one contender at one size of a {@link Scale}. It records the run's figures. */
 record Trial(Contender contender, Options options, int size, Readings readings) {
     private static final int BYSTANDERS = 5;
 

@@ -12,7 +12,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Watches at ten times their usual number, in other shapes than many clients with a few each. */
+/**
+ * Scaling workloads for watches. {@link Scales} covers the basic case of many clients that each watch their own znodes.
+ */
 final class WatchScales {
     private static final int OUTSTANDING = 200;
     private static final int HERD_ROUNDS = 5;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The numbers of an epoch are used up, again and again, while clients write. */
+/** Repeated zxid rollovers while clients write. */
 @Tag("long")
 class EpochEndTest {
 

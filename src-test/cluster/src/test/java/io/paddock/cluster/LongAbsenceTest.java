@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first member misses more than its leader keeps in memory, and far less than the tree. */
+/**
+ * Server 1 misses more transactions than the leader keeps in memory, and catches up from the leader's log where
+ * possible.
+ */
 @Tag("long")
 class LongAbsenceTest {
 

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members so far apart that followers of ours commit before their leader, with a client at each that notes all it is told. */
+/**
+ * An ensemble whose network latency is so high that Paddock followers commit before the leader. A client at each
+ * Paddock server records all responses.
+ */
 @Tag("long")
 class LongLinesTest {
 

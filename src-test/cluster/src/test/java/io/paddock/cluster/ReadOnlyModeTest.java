@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code readonlymode.enabled}: a member without a quorum serves those who only read, until there is one again. */
+/** {@code readonlymode.enabled}: a server without a quorum serves read-only clients until it has a quorum again. */
 class ReadOnlyModeTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An ensemble that nobody can repair any more comes back from a backup. */
+/** An ensemble that is beyond repair is restored from a backup. */
 @Tag("long")
 class RestoredEnsembleTest {
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A client's connection ends while its write is on the way. It comes back to its session and looks whether it was done, as recipes for
- * locks do: what it does not see then must never be done.
+ * A client loses its connection while a write is in flight. The client resumes its session and checks whether the write
+ * took effect, as lock recipes do. A write that the client does not see then must never take effect.
  */
 @Tag("long")
 class ReturningClientsTest {

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators have learnt to do to the files of a quiet ensemble, which has been restarted once since it was given {@code /first}. */
+/**
+ * Changes that operators commonly make to the data files of a stopped ensemble. The ensemble has been restarted once
+ * since {@code /first} was created.
+ */
 @Tag("long")
 class RunbooksTest {
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A data directory that may be written, with files that may only be read: a server that ran as another user has left them. */
+/** A writable data directory with read-only files, as left by a server that ran as another user. */
 class ForeignFilesTest {
 
     private static final int UNABLE_TO_ACCESS_DATADIR = 3;

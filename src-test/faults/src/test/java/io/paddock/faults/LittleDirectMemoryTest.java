@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Flags that were made for Apache's server, which keeps all requests in its heap. */
+/** A server with little direct memory. Such JVM flags suit ZooKeeper, which keeps all requests on the heap. */
 @Tag("long")
 class LittleDirectMemoryTest {
     private static final int WRITERS = 100;

@@ -29,7 +29,10 @@ import org.apache.zookeeper.server.persistence.FileSnap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data that Apache's server writes by accident, and goes on with. Its own classes make them. */
+/**
+ * Irregular data that ZooKeeper writes by accident and then tolerates. The tests create the data with ZooKeeper's own
+ * classes.
+ */
 class AccidentsOfApacheTest {
     private static final int ZNODES = 20;
 

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files of a server that is killed amid large batches: on ext4 and XFS they have passed the cache, and the log may end within a record. */
+/**
+ * Opens the files of a server that was killed while writing large batches. On ext4 and XFS these batches use direct
+ * I/O, and the log may end within a record.
+ */
 @Tag("long")
 class BusyDataDirectoryTest {
     private static final int ZNODES = 500;

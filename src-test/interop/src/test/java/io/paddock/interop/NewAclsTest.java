@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's server writes its table of ACLs before it walks over a tree that goes on changing: it meets lists that are not in that table. */
+/**
+ * ZooKeeper writes a snapshot's ACL table before the znodes, while the tree keeps changing. So a znode can refer to an
+ * ACL that is not in the table.
+ */
 @Tag("long")
 class NewAclsTest {
     private static final int ZNODES = 12_000;

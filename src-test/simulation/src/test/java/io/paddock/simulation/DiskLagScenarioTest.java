@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** H47: the others go on while the disk of one member does not. No limit of time ends that here. */
+/**
+ * H47: the disk of one server hangs while the other servers continue. {@code initLimit} and {@code syncLimit} are too
+ * long to end that state.
+ */
 class DiskLagScenarioTest {
 
     private static final long TICK_MS = 2_000;

@@ -12,7 +12,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Members that are far from each other: how many round trips things take, and that none is saved which is needed (decision 0030). */
+/**
+ * Servers on a high-latency network. Checks how many round trips each operation takes, and that no necessary round trip
+ * is skipped (decision 0030).
+ */
 class LongLineScenarioTest {
 
     private static final long WAY_MS = 40;

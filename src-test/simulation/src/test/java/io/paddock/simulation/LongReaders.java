@@ -2,7 +2,10 @@ package io.paddock.simulation;
 
 import io.paddock.server.replica.TreeLock;
 
-/** Clients of one peer that stay in its gate for a while, so that it goes on without applying what is committed. */
+/**
+ * Simulates readers that hold one server's tree lock for a while, so that the replica continues without applying
+ * committed transactions.
+ */
 final class LongReaders implements TreeLock {
 
     private static final double CHANCE = 0.05;

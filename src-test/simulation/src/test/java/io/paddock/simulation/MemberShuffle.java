@@ -4,7 +4,10 @@ import io.paddock.common.AuthId;
 import io.paddock.common.protocol.Reconfig;
 import java.util.List;
 
-/** An administrator who cannot decide: members join, leave, get a vote and lose it, at random and whatever happens meanwhile. */
+/**
+ * An administrator who sends random reconfig requests, regardless of other faults. Servers join, leave, and change
+ * between voter and observer.
+ */
 final class MemberShuffle {
 
     private static final List<AuthId> SUPER = List.of(new AuthId("super", ""));

@@ -17,7 +17,7 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Observers behind followers, and observers without a log: hazard H15. */
+/** Observers that connect to observer masters, and observers without a log: hazard H15. */
 class ObserverScenarioTest {
 
     private static final long[] ALL = {1, 2, 3, 4, 5, 6};

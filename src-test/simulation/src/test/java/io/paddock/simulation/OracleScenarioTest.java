@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.zab.peer.ObserverOptions;
 import org.junit.jupiter.api.Test;
 
-/** Two voters and an observer, and an oracle that says yes to server 1. */
+/** Two voters and an observer, with an oracle that allows only server 1 to continue without the other voter. */
 class OracleScenarioTest {
 
     private final Stage stage = Stage.of(Members.majority(2, 1), 0, new Variant(ObserverOptions.DEFAULTS, 1));

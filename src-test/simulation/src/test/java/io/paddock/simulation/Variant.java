@@ -6,9 +6,9 @@ import io.paddock.server.zab.peer.ObserverOptions;
 import java.util.List;
 
 /**
- * What an ensemble is configured with beyond the usual.
+ * The settings in which an ensemble may differ from the defaults.
  *
- * @param favourite the one of two voters to whom the oracle says yes, always: then nothing may be lost; 0 without an oracle
+ * @param favourite which of two voters the oracle always favours, so that no write may be lost; 0 without an oracle
  * @param waitsForAllVoters {@code paddock.newEnsembleWaitMs=-1}
  */
 record Variant(ObserverOptions observers, long favourite, boolean waitsForAllVoters) {

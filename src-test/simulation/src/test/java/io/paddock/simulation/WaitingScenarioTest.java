@@ -10,7 +10,9 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who waits for a disk that hangs, or for the readers of a member, and who does not. */
+/**
+ * Checks which requests wait for a hung disk or for readers that hold a server's tree lock, and which requests do not.
+ */
 class WaitingScenarioTest {
 
     private static final long STALL_MS = 3_000;

@@ -5,7 +5,7 @@ import io.paddock.server.txn.WriteRequest;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The clients of a transcript by their names, with the sessions that they have here or elsewhere. */
+/** The clients of a transcript by name, with their sessions on this server or on another server. */
 final class Clients {
 
     static final class Client {

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The disk of the server. It does nothing before it is told to, and then all that it was asked for, in that order. */
+/** The server's simulated disk. It queues all operations, and completes them in order when the transcript says so. */
 final class Disk {
 
     /** In one of these the disk does something; then it answers. */

@@ -39,7 +39,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The server of a transcript: is told what happens, and writes down what it asks for. */
+/** The server of a transcript. Passes each input to the production code, and records the resulting actions. */
 final class OneServer implements PeerWorld {
 
     private static final int TICK_MS = 2000;

@@ -23,7 +23,7 @@ import io.paddock.server.zab.wire.Touch;
 import java.util.List;
 import java.util.Locale;
 
-/** Packets as a transcript has them, in both directions. */
+/** Converts between packets and their text in a transcript. */
 final class PacketText {
 
     private final Clients clients;

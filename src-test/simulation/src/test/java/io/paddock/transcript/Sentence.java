@@ -17,13 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of line that a transcript may have, and what it does to the server.
+ * One kind of input line in a transcript, and its effect on the server.
  *
- * @param shape as people read it: words in angle brackets stand for something, and of words with bars between them there is one
+ * @param shape the line's syntax: angle brackets mark placeholders, and bars separate alternatives
  */
 record Sentence(String shape, Pattern pattern, BiConsumer<OneServer, Words> meaning) {
 
-    /** What stood in a line for the words in angle brackets, counted from 1. */
+    /** The values of a line's placeholders and alternatives, numbered from 1. */
     record Words(Matcher line) {
         String text(int index) {
             return line.group(index);

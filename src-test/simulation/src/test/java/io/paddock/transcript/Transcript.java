@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One file: a sentence about what it shows, how the server begins, then lines with what happens. Lines that are indented are what
- * the server did; {@link #play} finds them anew.
+ * One transcript file: a sentence that describes it, the server's initial state, and then the input lines. Indented
+ * lines are the server's actions, which {@link #play} regenerates.
  */
 record Transcript(Path file, List<String> lines) {
 

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What the server does in each transcript is what the file says. {@code -Dscenario.rewrite=true} writes what it does. */
+/**
+ * Checks that the server's actions match each transcript. {@code -Dscenario.rewrite=true} writes the actual actions
+ * into the files.
+ */
 class TranscriptTest {
 
     private static final Path DIRECTORY =

@@ -1,8 +1,8 @@
 /**
- * The transcript room: the protocol to be read. A file in {@code src-test/simulation/transcripts} is what happens to one server, a
- * sentence a line, and behind each what the server does then. The server is the production code; the other servers, its
- * disk, its clients and the time are the lines of the file.
+ * Readable examples of the protocol, which run as tests. A file in {@code src-test/simulation/transcripts} lists the
+ * inputs of one server, one per line, each followed by the server's actions. The server is the production code. The
+ * file's lines stand in for the other servers, the disk, the clients and the clock.
  *
- * <p>All of it is owned by one thread, and nothing is drawn: a transcript always ends alike.
+ * <p>One thread owns everything, and nothing is random, so a transcript always has the same result.
  */
 package io.paddock.transcript;

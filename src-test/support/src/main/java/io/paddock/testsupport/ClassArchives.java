@@ -15,10 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 
 /**
- * Archives of classes for the many processes that tests start: without one, loading classes is half of their short lives. Each is
- * recorded once for all tests of a build. Where Java makes none, processes start without.
+ * CDS archives for the many short-lived processes that tests start. Without an archive, class loading takes half of
+ * their run time. Each archive is recorded once for all tests of a build. If the JVM creates no archive, the processes
+ * start without one.
  *
- * <p>Any thread, and any process of the build.
+ * <p>Usable by any thread, and by any process of the build.
  */
 public final class ClassArchives {
 
@@ -27,7 +28,7 @@ public final class ClassArchives {
 
     private static final long RECORDING_S_MAX = 120;
 
-    /** Runs a process in that folder, to its end, with that option. */
+    /** Runs a process in the given directory with the given JVM option, and waits until it exits. */
     private interface Recording {
         void run(Path folder, String option) throws IOException;
     }

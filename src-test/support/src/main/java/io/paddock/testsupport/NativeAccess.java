@@ -2,7 +2,10 @@ package io.paddock.testsupport;
 
 import java.util.List;
 
-/** From release 24 on Java warns of libraries that go past it, unless it is told of them. Tests that read all output must not see that. */
+/**
+ * JVM options that turn off the warnings of Java 24 and later about native access and {@code Unsafe}. Tests that check
+ * a process's complete output must not see these warnings.
+ */
 public final class NativeAccess {
 
     private static final boolean WARNS = Runtime.version().feature() >= 24;

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 
 /**
- * An authority that lives as long as its test, and the stores with what it has signed. The extension of a store's name decides
+ * A CA for one test, and the stores with the certificates that it has signed. The extension of a store's name decides
  * its type: {@code .jks}, {@code .p12}, {@code .pem} or {@code .bcfks}.
  */
 public final class TestAuthority {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 
-/** {@code mvnw install} fails at the first module that has no jar to give away, as those with nothing but tests. */
+/** Test modules must skip installation, because {@code mvnw install} fails at the first module that produces no jar. */
 class InstalledModulesTest {
 
     @ParameterizedTest

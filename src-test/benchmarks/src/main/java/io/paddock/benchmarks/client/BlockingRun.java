@@ -14,7 +14,10 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Threads that share one client of this process and wait for each answer: warms up, then prints a line per kind of request. */
+/**
+ * Several threads share one client in this process, and wait for each response. Warms up, then prints one line per
+ * request type.
+ */
 final class BlockingRun {
 
     private static final String SHORT = "/blocking";

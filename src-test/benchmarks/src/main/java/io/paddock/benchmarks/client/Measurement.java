@@ -5,7 +5,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
-/** What requests cost this process. */
+/** Measures throughput, and this process's CPU time and allocation per request. */
 final class Measurement {
 
     private static final int WARM_UP_ROUNDS = 3;

@@ -11,7 +11,10 @@ import io.paddock.common.OpCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers every frame with success. The writes of a turn of the loop are kept together first. Owned by the loop. */
+/**
+ * Responds to every frame with success. The writes of one event-loop iteration first go to the {@link Keeper} as a
+ * batch. Owned by the event loop.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // The load generator notices what does not arrive.
 final class Answering {
 

@@ -24,11 +24,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * A server on one loop of the same Netty that looks at nothing. {@code ECHO} only answers. {@code LOGGING} has a thread force the writes
- * first. With {@code FORCING} the loop does that itself, which a real server cannot: nobody would be heard while its disk hangs.
- * {@code STORING} logs, and each server keeps the {@link Values} that are committed; {@code APPLYING} makes {@link Transactions} of them.
+ * A server that validates nothing. It runs on one event loop of the same Netty version as Paddock. {@code ECHO} only
+ * responds. {@code LOGGING} first fsyncs the writes on a separate thread. {@code FORCING} fsyncs on the event loop,
+ * which a real server cannot do, because a hung disk would block all connections. {@code STORING} logs, and each server
+ * keeps the committed {@link Values}. {@code APPLYING} turns the writes into {@link Transactions}.
  *
- * <p>Arguments: the port, the kind, a folder; for one of three its number, and the leader's port for the others.
+ * <p>Arguments: the client port, the kind and a directory. A server in an ensemble of three also takes its ID and the
+ * port on which the leader accepts followers.
  */
 public final class EchoServer {
 

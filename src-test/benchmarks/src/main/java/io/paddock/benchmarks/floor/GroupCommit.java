@@ -11,7 +11,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
-/** Appends all that waits to a log, and forces it once. The log is owned by the writer, which may be the loop itself. */
+/**
+ * Appends all queued writes to a log, with one fsync. The log is owned by the writer thread, which may be the event
+ * loop.
+ */
 final class GroupCommit implements Keeper {
 
     private static final long FILE_BYTES = 32 << 20;

@@ -1,6 +1,6 @@
 package io.paddock.benchmarks.floor;
 
-/** What is done with writes before they are answered. Called on the loop. */
+/** Processes writes before the server responds to them. Called on the event loop. */
 @FunctionalInterface
 interface Keeper {
 

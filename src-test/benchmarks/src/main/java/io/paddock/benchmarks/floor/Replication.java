@@ -13,10 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * The ways of ZAB among three servers, with one message for a whole batch: all keep it, and it is answered when two have. Only who has
- * asked hears of the commit, unless values are kept: then all do, as their clients could read them.
+ * ZAB's message flow among three servers, with one message per batch. Every server passes the batch to its own
+ * {@link Keeper}, and the responses are sent when two servers have finished. Only the server that received the batch
+ * from its clients learns of the commit. If the servers store values, all of them learn of the commit, because their
+ * clients could read those values.
  *
- * <p>Owned by the loop.
+ * <p>Owned by the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The load generator notices what does not arrive.
 public final class Replication implements Keeper {

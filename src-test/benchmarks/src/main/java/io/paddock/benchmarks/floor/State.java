@@ -1,6 +1,6 @@
 package io.paddock.benchmarks.floor;
 
-/** What a floor keeps of the writes besides their log. Owned by the loop. */
+/** The state that a floor server builds from the writes, in addition to its log. Owned by the event loop. */
 interface State {
     /** The mean distance of snapshots with the default snapCount. */
     int SNAPSHOT_WRITES = 75_000;

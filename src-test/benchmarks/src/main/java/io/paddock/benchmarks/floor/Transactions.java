@@ -29,10 +29,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /**
- * The server's own tree and transactions, and nothing else of it: each setData and create is decided by the leader, with the version and the
- * digest that ZooKeeper's log wants, and applied by all. There are no sessions, watches or metrics, and no reply shows a stat.
+ * Uses only Paddock's tree and transaction code. The leader prepares each setData and create, with the version and the
+ * digest that ZooKeeper's log requires, and all servers apply the transaction. There are no sessions, watches or
+ * metrics, and no response has a real stat.
  *
- * <p>Owned by the loop.
+ * <p>Owned by the event loop.
  */
 final class Transactions implements State {
     private static final long SESSION = 1;

@@ -19,10 +19,10 @@ import java.util.concurrent.Executors;
 import java.util.zip.CRC32;
 
 /**
- * What ZooKeeper's defaults ask of a setData besides the log: its value is kept under its path, goes into a digest, and is in a snapshot
- * now and then. Nothing is checked.
+ * The work that ZooKeeper's defaults require for a setData, in addition to logging: stores the value under its path,
+ * adds it to a digest, and writes periodic snapshots. Validates nothing.
  *
- * <p>Owned by the loop.
+ * <p>Owned by the event loop.
  */
 final class Values implements State {
 

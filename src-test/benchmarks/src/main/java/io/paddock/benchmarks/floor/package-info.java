@@ -1,7 +1,9 @@
 /**
- * The floors: servers that do only what no server can leave out, alone or three together. They have no sessions and no failures.
- * One of them keeps {@link Values} too, in a plain way, and one makes {@link Transactions}: these are references, and no strict bounds.
+ * Floor servers, which give lower bounds: they do only the work that every server must do, standalone or in an ensemble
+ * of three. They have no sessions and handle no failures. One kind also stores {@link Values} in a simple way, and
+ * another applies {@link Transactions}. These two kinds are reference points, not strict bounds.
  *
- * <p><b>Owner:</b> the one loop of each process; a log may have a thread. <b>Uses:</b> Netty, the server's log, tree and transactions.
+ * <p><b>Owner:</b> the single event loop of each process; a log may have its own thread. <b>Uses:</b> Netty, the
+ * server's log, tree and transactions.
  */
 package io.paddock.benchmarks.floor;

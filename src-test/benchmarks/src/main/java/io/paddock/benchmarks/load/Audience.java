@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Thousands of sessions that all ask the same and are all told the same. They count frames and look into none, so they take events as
- * fast as a server can send them. Owned by the thread that made it.
+ * Thousands of sessions that all send the same requests and receive the same responses and events. They count frames
+ * without parsing them, so they read events as fast as a server can send them. Owned by the creating thread.
  */
 public final class Audience implements AutoCloseable {
     /** The longest that a server grants by default: nobody here sends pings. */

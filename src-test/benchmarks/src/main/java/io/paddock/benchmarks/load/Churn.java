@@ -7,7 +7,10 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.HdrHistogram.Histogram;
 
-/** Short lives: a client connects, creates an ephemeral and closes its session, and the next one takes its place. For one thread. */
+/**
+ * Short-lived sessions: a client connects, creates an ephemeral znode and closes its session, and then a new client
+ * replaces it. Owned by one thread.
+ */
 public final class Churn {
     private static final long SILENCE_MS_MAX = 30_000;
 

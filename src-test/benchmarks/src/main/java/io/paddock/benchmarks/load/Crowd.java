@@ -27,8 +27,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Very many clients with TLS that all connect at once, each for a session of its own. Who has none in time hangs up and tries again, as
- * real clients do. They encrypt natively where they can: Java's engine would cost them as much as the server. Owned by one thread at a time.
+ * Many TLS clients that connect at once, each to open its own session. Like a real client, a client that gets no
+ * session in time disconnects and retries. The clients use OpenSSL if available, because with the JDK's engine they
+ * would need as much CPU time as the server. Owned by one thread at a time.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Whatever fails ends in a closed connection, and another attempt.
 public final class Crowd implements AutoCloseable {

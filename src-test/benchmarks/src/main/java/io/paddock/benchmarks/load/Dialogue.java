@@ -4,7 +4,7 @@ import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.wire.WireInput;
 import java.io.IOException;
 
-/** A client that goes through a recipe again and again: what it asks next depends on what it was told. */
+/** A client that repeats a recipe. Its next request depends on the last response or event. */
 public interface Dialogue {
 
     /** What a dialogue says when it has gone through its recipe. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
 
-/** Clients with a session each, that hold their {@link Dialogue}s until time is up. For one thread. */
+/** Runs one {@link Dialogue} per client for a given time. Each client has its own session. Owned by one thread. */
 public final class Dialogues {
     private static final long SILENCE_MS_MAX = 30_000;
 

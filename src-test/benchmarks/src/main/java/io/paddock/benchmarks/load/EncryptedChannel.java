@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 
-/** A socket behind TLS, with nothing between it and Java's engine. Owned by the thread of its loader. */
+/** A TLS socket that uses the JDK's engine directly. Owned by the thread of its loader. */
 final class EncryptedChannel implements ByteChannel {
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);

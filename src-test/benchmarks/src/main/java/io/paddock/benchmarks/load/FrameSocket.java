@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** A plain connection for frames of any length, light enough to be had by the ten thousand. For one thread at a time. */
+/**
+ * A plaintext connection for frames of any length. It needs little memory, so a benchmark can open tens of thousands.
+ * Owned by one thread at a time.
+ */
 public final class FrameSocket implements AutoCloseable {
     static final int SESSION_TIMEOUT_MS = 30_000;
     private static final int ERR_AT = 12;

@@ -12,8 +12,9 @@ import java.util.function.LongToIntFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Requests at a steady pace, over the connections in turn. A latency counts from when its request was due, so nobody is forgotten who would
- * have come while others waited. A thread of its own has the sending half of each connection, the caller the receiving half.
+ * Sends requests at a fixed rate, round-robin over the connections. Latency counts from a request's scheduled time,
+ * which avoids coordinated omission. A separate thread owns the sending side of each connection, and the calling thread
+ * owns the receiving side.
  */
 final class OpenLoop {
     private static final long SILENCE_MS_MAX = 30_000;

@@ -10,8 +10,9 @@ import java.util.function.LongConsumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * Clients that are there while something else happens to their server: they ask one after the other, without haste. Their sessions
- * end soon if the server does not hear them. Owned by one thread at a time.
+ * Clients that stay connected and measure latency while their server is under another load or a fault. They send one
+ * request at a time, with a pause after each. Their default session timeout is short, so their sessions soon expire if
+ * the server stops reading. Owned by one thread at a time.
  */
 public final class Regulars implements AutoCloseable {
 

@@ -7,7 +7,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import org.HdrHistogram.Histogram;
 
-/** A client that comes back to its session by a new connection, again and again. For one thread. */
+/** A client that repeatedly resumes its session on a new connection. Owned by one thread. */
 public final class Returns {
 
     private Returns() {}

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Thousands of sessions that only ping. One that loses its server tries the next, as client libraries do. A thread of its own runs them;
- * the public methods are for the thread that made it.
+ * Thousands of sessions that only ping. A session that loses its server tries the next server, as client libraries do.
+ * A separate thread runs the sessions. Only the creating thread calls the public methods.
  */
 public final class Swarm implements AutoCloseable {
     /** New sessions on their way at a time, usually. Those that come back do not wait for each other. */

@@ -22,8 +22,9 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * What a server inside a test costs: ours beside Curator's {@code TestingServer}, which has ZooKeeper's server in it. One of both per run,
- * as the first start in a process is a figure, too. Arguments: {@code paddock} or {@code curator}, and how many starts (default 200).
+ * Measures the cost of a server inside a test: Paddock's test server, or Curator's {@code TestingServer}, which embeds
+ * ZooKeeper. A run measures only one of them, because the first start in a process is also a result. Arguments:
+ * {@code paddock} or {@code curator}, and the number of starts (default 200).
  */
 public final class TestServerStarts {
 
@@ -38,7 +39,7 @@ public final class TestServerStarts {
         Running start() throws Exception;
     }
 
-    /** One that runs. */
+    /** A running server. */
     private interface Running extends AutoCloseable {
         String connectString();
 

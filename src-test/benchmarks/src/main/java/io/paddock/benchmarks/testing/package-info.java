@@ -1,2 +1,2 @@
-/** Servers inside tests, beside Curator's. */
+/** Compares Paddock's test servers with Curator's. */
 package io.paddock.benchmarks.testing;

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The ports for clients follow the line of their member while it runs. */
+/** A running server changes its client ports when a reconfig changes its {@code server.N} line. */
 class ClientPortChangeTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

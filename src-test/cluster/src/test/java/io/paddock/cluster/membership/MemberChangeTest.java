@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Members join, lead and leave while a client writes, among servers of both kinds. */
+/** Paddock and ZooKeeper servers join, lead and leave an ensemble while a client writes. */
 @Tag("long")
 class MemberChangeTest {
 

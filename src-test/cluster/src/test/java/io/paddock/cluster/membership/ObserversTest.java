@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Observers of both kinds behind followers of both kinds, and one that keeps no log. */
+/**
+ * Paddock and ZooKeeper observers with observer masters of either product, and an observer without a transaction log.
+ */
 @Tag("long")
 class ObserversTest {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two servers, each with a file that says whether it may go on alone. */
+/** Two servers, each with an oracle file that says whether the server may continue without the other. */
 class OracleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

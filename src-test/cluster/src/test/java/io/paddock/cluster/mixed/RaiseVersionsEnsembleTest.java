@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Raised numbers on a server that does not know the request. {@link KeeperEnsembleTest} has a short form for CI. */
+/**
+ * Raises versions and sequence numbers in an ensemble with a server that does not support the request.
+ * {@link KeeperEnsembleTest} has a short form for CI.
+ */
 @Tag("extended")
 class RaiseVersionsEnsembleTest {
 

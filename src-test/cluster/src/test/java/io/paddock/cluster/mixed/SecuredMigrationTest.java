@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An ensemble of Apache's whose members encrypt and log in to each other, with the same files before, during and after. */
+/**
+ * Migrates a ZooKeeper ensemble that uses quorum TLS and quorum SASL. The servers use the same files before, during and
+ * after the migration.
+ */
 @Tag("extended")
 class SecuredMigrationTest {
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Encryption among servers, of both kinds. */
+/** Quorum TLS among Paddock and ZooKeeper servers. */
 @Tag("long")
 class TlsEnsembleTest {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The events of setWatches that Apache has told and we have withheld (defect 7). We may tell each of them once, on the
- * same connection, behind a login.
+ * The events of setWatches that ZooKeeper has sent and Paddock has withheld (defect 7). Paddock may send each of them
+ * once, on the same connection, after the client authenticates.
  */
 final class EventsOwed {
 

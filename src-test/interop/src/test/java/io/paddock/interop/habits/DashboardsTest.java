@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Dashboards made for ZooKeeper find each family that they ask Prometheus for. {@code prometheus-families.txt} has those of a
- * server of release 3.9.5 and its JVM: name, type and labels, first of one alone and then what each role has besides.
+ * Paddock exports each Prometheus metric family that dashboards for ZooKeeper query. {@code prometheus-families.txt}
+ * lists the name, type and labels of the families of ZooKeeper 3.9.5 and its JVM: first for a standalone server, then
+ * the additions of each role.
  */
 class DashboardsTest {
 

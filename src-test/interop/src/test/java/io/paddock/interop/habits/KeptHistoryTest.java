@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who keeps copies, or counts on the files that ZooKeeper keeps, finds them after a start of this server. */
+/** Starting Paddock deletes neither an operator's copies of data files nor the files that ZooKeeper would keep. */
 @Tag("long")
 class KeptHistoryTest {
 

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes belong to users by a hash of what they say, and which hash that is depends on the charset of the server: of its
- * locale before Java 18. Whoever owned a node before it changed hands owns it afterwards.
+ * A digest ACL names a user by a hash of the credentials. In ZooKeeper the hash depends on the server's charset, which
+ * comes from the locale before Java 18. The owner of a znode must keep access when another server takes over the data.
  */
 @Tag("long")
 class PasswordsBeyondAsciiTest {

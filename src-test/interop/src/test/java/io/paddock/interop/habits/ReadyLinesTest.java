@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Containers and test suites wait for a line of ZooKeeper's log and connect in the same moment. */
+/** Containers and test suites wait for a certain line in ZooKeeper's log, and then connect immediately. */
 class ReadyLinesTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -1,5 +1,5 @@
 /**
- * What people do with ZooKeeper's files, scripts and machines, done with Paddock: real files in the forms in which they are
- * saved, real processes in the surroundings in which they run.
+ * Tests that common ways of using ZooKeeper's files, scripts and machines also work with Paddock. The tests use real
+ * files as users save them, and real processes in their usual environments.
  */
 package io.paddock.interop.habits;

@@ -22,7 +22,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.ClientInfo;
 import org.apache.zookeeper.data.Id;
 
-/** The two clients, as far as logins are concerned. */
+/** Paddock's and ZooKeeper's client, with a common interface for the SASL tests. */
 enum ClientKind {
     OURS {
         @Override
@@ -43,7 +43,7 @@ enum ClientKind {
         }
     };
 
-    /** What a test wants of somebody who has logged in. */
+    /** The operations that the tests need from a client that authenticates. */
     interface Session extends AutoCloseable {
 
         /** Whom the server takes this client for, in scheme {@code sasl}; throws if it is refused. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clients that log in by GSSAPI, with tickets of a real KDC: client protocol, section 7.7. */
+/** Clients that authenticate with GSSAPI, using tickets of a real KDC: client protocol, section 7.7. */
 @Timeout(120)
 class KerberosLoginTest {
 

@@ -33,7 +33,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that log in by DIGEST-MD5, with the JAAS file that ZooKeeper's manual shows: client protocol, section 7.7. */
+/**
+ * Clients that authenticate with DIGEST-MD5, using the JAAS file from ZooKeeper's manual: client protocol, section 7.7.
+ */
 @Timeout(120)
 class PasswordLoginTest {
 

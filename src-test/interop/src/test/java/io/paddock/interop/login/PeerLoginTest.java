@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers of ours and of Apache's that log in to each other: quorum protocol, section 4.8. */
+/** Paddock and ZooKeeper servers that authenticate to each other: quorum protocol, section 4.8. */
 @Timeout(180)
 @Tag("long")
 class PeerLoginTest {

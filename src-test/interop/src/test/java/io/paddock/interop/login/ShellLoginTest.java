@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shell with a JAAS file, as {@code CLIENT_JVMFLAGS} names one. */
+/** The shell authenticates with a JAAS file, which users name in {@code CLIENT_JVMFLAGS}. */
 @Timeout(120)
 @Tag("long")
 class ShellLoginTest {

@@ -9,7 +9,7 @@ import org.apache.kerby.kerberos.kerb.server.KdcConfigKey;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 
 /**
- * A key distribution center in this process, on a free port of the loopback address, with the configuration that leads to it. Owned by
+ * A Kerberos KDC in this process, on a free loopback port, and the Kerberos configuration that points to it. Owned by
  * the test that closes it.
  */
 final class TestKdc implements AutoCloseable {

@@ -1,5 +1,5 @@
 /**
- * Logins by SASL, in every pair of a client and a server of ours and of Apache's: clients with passwords and with Kerberos, and servers
- * among each other. The KDC is a real one, in the process of the tests.
+ * SASL authentication in every combination of Paddock's and ZooKeeper's clients and servers: clients with passwords and
+ * with Kerberos, and servers among each other. A real KDC runs in the test process.
  */
 package io.paddock.interop.login;

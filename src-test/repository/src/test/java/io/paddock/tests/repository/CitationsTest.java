@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Comments cite the rules in docs/internals/protocol by page and number, hazards and properties by their letter. Each citation has to
- * lead to a heading there: docs/internals/protocol/README.md says how they are read. And what those pages name of the code is there.
+ * Comments cite the rules in docs/internals/protocol by page and number, and hazards and properties by their letter.
+ * Each citation must match a heading there; docs/internals/protocol/README.md describes the format. The classes and
+ * mutations that those pages name must exist.
  */
 class CitationsTest {
 

@@ -9,7 +9,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Half of a connection over a {@link Line}: one thread takes what is sent, and another hands it over when it is due. */
+/**
+ * One direction of a connection over a {@link Line}. One thread reads the sender's bytes, and another delivers them
+ * after the delay.
+ */
 final class Direction {
     private static final int PIECE_BYTES = 64 << 10;
 
@@ -19,7 +22,7 @@ final class Direction {
     /** An outage may be ended before its time. */
     private static final long LOOK_AGAIN_NANOS = 100_000_000;
 
-    /** Without bytes it is the end. */
+    /** The bytes of one read. An empty array marks the end of the stream. */
     private static final class Piece {
         private final byte[] bytes;
         private final long sentNanos = System.nanoTime();

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The port by which one member reaches a port of another. Its connections end with the processes at their ends. Owned by its network, which
- * closes it.
+ * A relay through which one server reaches a port of another server. A relayed connection closes when the process at
+ * either end exits. Owned by its network, which closes it.
  */
 final class Line implements AutoCloseable {
     /** Whoever dials cannot be refused any more, so a server that is about to listen is waited for. */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Servers that are far from each other: they meet through relays in this process. These delay bytes and lose none, so the congestion control of TCP
- * has no part in it. For one thread.
+ * A high-latency network: the servers connect through relays in this process. The relays delay bytes and lose none, so
+ * TCP's congestion control has no effect. Owned by one thread.
  */
 public final class LongLines implements Network, AutoCloseable {
 

@@ -2,7 +2,7 @@ package io.paddock.testsupport.network;
 
 import java.time.Duration;
 
-/** Where a member stands: all of its lines fail together. For any thread. */
+/** The network location of one server. All relays to and from that server fail together. Usable by any thread. */
 final class Site {
     /** Written by its owner, read by the lines. */
     private volatile long backNanos = System.nanoTime();

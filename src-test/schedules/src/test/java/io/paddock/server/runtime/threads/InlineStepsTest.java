@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The test plays all threads in turn. */
+/** Tests the replica's inline steps. The test thread takes the role of each server thread in turn. */
 class InlineStepsTest {
     private final SteppedServer server = new SteppedServer(2);
     private final Loop writer = server.loop(0);
