@@ -35,11 +35,11 @@ class LongLinesTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "one of them is Apache's: {0}")
+    @ParameterizedTest(name = "with a ZooKeeper server: {0}")
     @ValueSource(booleans = false)
     void leadersAreLostAndNothingElse(boolean mixed) throws Exception {
         long seed = Seeds.fresh();
-        System.out.println("long lines: -Dseed=" + seed);
+        System.out.println("high latency: -Dseed=" + seed);
         Installation paddock = Installation.paddock();
         try (LongLines network = new LongLines(ROUND_TRIP);
                 TestEnsemble ensemble = TestEnsemble.in(

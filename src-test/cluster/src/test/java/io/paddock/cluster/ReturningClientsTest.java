@@ -81,7 +81,7 @@ class ReturningClientsTest {
             }
             at = wander ? servers.get(random.nextInt(servers.size())) : at;
             client = RawClient.resume(at.port(), session, 0);
-            assertThat(client.session().id()).as("seed %d, return %d", seed, i).isEqualTo(session.id());
+            assertThat(client.session().id()).as("seed %d, reconnect %d", seed, i).isEqualTo(session.id());
             String last = "/" + i + "-" + (burst - 1);
             if (!exists(client, last)) {
                 unseen.add(last);
@@ -91,7 +91,7 @@ class ReturningClientsTest {
         client.call(Op.SYNC, Requests.path("/"));
         for (String path : unseen) {
             assertThat(exists(client, path))
-                    .as("%s was not there when its client came back; seed %d", path, seed)
+                    .as("%s did not exist when its client reconnected; seed %d", path, seed)
                     .isFalse();
         }
         client.close();

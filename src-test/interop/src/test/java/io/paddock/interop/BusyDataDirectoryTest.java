@@ -33,7 +33,7 @@ class BusyDataDirectoryTest {
     private static final int OUTSTANDING = 3 * SENT_TOGETHER;
     private static final int ANSWERED_BEFORE_KILL = 30_000;
 
-    @ParameterizedTest(name = "by Apache: {0}")
+    @ParameterizedTest(name = "opened by ZooKeeper: {0}")
     @ValueSource(booleans = {true, false})
     void theyAreOpenedWithAllThatWasAnswered(boolean byApache, @TempDir Path directory) throws IOException {
         int answered;

@@ -90,7 +90,7 @@ class BareQuorumScenarioTest {
         stage.peer(2).kill("test");
         Stranger voter = stage.stranger(2);
         voter.dial(3);
-        stage.await("a link", voter::isLinked);
+        stage.await("the voter is connected", voter::isLinked);
         return voter;
     }
 

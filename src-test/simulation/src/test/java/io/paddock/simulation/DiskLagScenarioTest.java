@@ -101,11 +101,11 @@ class DiskLagScenarioTest {
         write(missed);
         SimPeer learner = stage.peer(sid);
         stage.boot(sid);
-        stage.await("it catches up", () -> learner.replicaRole() instanceof Synchronizing);
+        stage.await("the learner synchronizes", () -> learner.replicaRole() instanceof Synchronizing);
         hang(learner, HANG_MS);
         write(MANY);
         assertThat(learner.outstanding()).isLessThan(missed + KEPT_MAX);
-        stage.await("it leaves", () -> !(learner.replicaRole() instanceof Synchronizing));
+        stage.await("the learner stops synchronizing", () -> !(learner.replicaRole() instanceof Synchronizing));
         assertThat(learner.serves()).isFalse();
         assertThat(stage.has(learner, "/" + (missed + 1))).isTrue();
         awaitAllAt(learner);
@@ -123,7 +123,7 @@ class DiskLagScenarioTest {
     private SimPeer beginWith(long sid) {
         begin();
         stage.boot(sid);
-        stage.await("it serves", stage.peer(sid)::serves);
+        stage.await("the server serves", stage.peer(sid)::serves);
         return stage.peer(sid);
     }
 
@@ -147,6 +147,6 @@ class DiskLagScenarioTest {
     }
 
     private void awaitAllAt(SimPeer peer) {
-        stage.await("it has all", () -> peer.serves() && stage.has(peer, "/" + written));
+        stage.await("the server has all writes", () -> peer.serves() && stage.has(peer, "/" + written));
     }
 }

@@ -43,13 +43,16 @@ final class FinalChecks {
     /** All servers serve, and every client gets a response. */
     void requireService() {
         simulation.expect(
-                "L1", healthyWithinMs, () -> peers.values().stream().anyMatch(SimPeer::leads), "nobody leads");
+                "L1", healthyWithinMs, () -> peers.values().stream().anyMatch(SimPeer::leads), "no server leads");
         simulation.expect(
-                "L2", healthyWithinMs, () -> peers.values().stream().allMatch(SimPeer::serves), "not everybody serves");
+                "L2",
+                healthyWithinMs,
+                () -> peers.values().stream().allMatch(SimPeer::serves),
+                "not all servers serve");
         world.workload().clients().forEach(client -> client.sendWithChance(1));
         List<Long> before =
                 world.workload().clients().stream().map(SimClient::answers).toList();
-        simulation.expect("L4", healthyWithinMs, () -> everybodyIsAnswered(before), "a client is not answered");
+        simulation.expect("L4", healthyWithinMs, () -> everybodyIsAnswered(before), "a client gets no response");
         simulation.lookAround();
     }
 
@@ -95,13 +98,16 @@ final class FinalChecks {
         back.kill("to come back");
         world.agenda().after(luck.between(20, 3_000), back::boot);
         simulation.expect(
-                "L2", healthyWithinMs, () -> peers.values().stream().allMatch(SimPeer::serves), "not all serve");
+                "L2",
+                healthyWithinMs,
+                () -> peers.values().stream().allMatch(SimPeer::serves),
+                "not all servers serve");
         Map<SimPeer, EnsembleRole> roles = new HashMap<>();
         peers.values().forEach(peer -> roles.put(peer, peer.replicaRole()));
         simulation.run(3 * world.zabOptions().syncLimitMs());
         roles.forEach((peer, role) -> {
             if (peer.replicaRole() != role) {
-                throw new Broken("L8", peer + " was " + role + " and is " + peer.replicaRole() + ", in peace");
+                throw new Broken("L8", peer + " was " + role + " and is " + peer.replicaRole() + ", without a fault");
             }
         });
     }

@@ -51,11 +51,11 @@ class LogPartScenarioTest {
 
     private void awaitFirstPart() {
         long before = learner.tree().lastZxid();
-        stage.await("it has applied a part", () -> learner.tree().lastZxid() > before);
+        stage.await("the learner has applied a part", () -> learner.tree().lastZxid() > before);
     }
 
     private void awaitCaughtUp() {
-        stage.await("it has all", () -> learner.serves() && stage.has(learner, "/n" + (created - 1)));
+        stage.await("the learner has all writes", () -> learner.serves() && stage.has(learner, "/n" + (created - 1)));
     }
 
     @Test
@@ -63,10 +63,10 @@ class LogPartScenarioTest {
         leaveBehind();
         learner.boot();
         Tree own = learner.tree();
-        stage.await("it is sent a part", () -> leader.process().sentParts() > 0);
+        stage.await("the learner is sent a part", () -> leader.process().sentParts() > 0);
         create(2);
 
-        stage.await("it serves", () -> {
+        stage.await("the learner serves", () -> {
             assertThat(learner.process().outstanding()).isLessThanOrEqualTo(2 * PART_TXNS_MAX);
             return learner.serves();
         });
@@ -98,9 +98,9 @@ class LogPartScenarioTest {
         for (int attempt = 0; attempt < 6; attempt++) {
             awaitFirstPart();
             stage.simulation().world().network().breakLinksOf(1);
-            stage.await("it has lost the leader", () -> !(learner.replicaRole() instanceof Synchronizing));
+            stage.await("the learner has lost the leader", () -> !(learner.replicaRole() instanceof Synchronizing));
             long lostMs = stage.nowMs();
-            stage.await("it is back", () -> learner.replicaRole() instanceof Synchronizing);
+            stage.await("the learner synchronizes again", () -> learner.replicaRole() instanceof Synchronizing);
             assertThat(stage.nowMs() - lostMs).isLessThan(KEEPS_TWO.tickMs());
         }
         awaitCaughtUp();
@@ -123,9 +123,9 @@ class LogPartScenarioTest {
             leaveBehind();
             learner.boot();
             learner.storage().losePowerAfter(changes);
-            stage.await("the power is gone", () -> !learner.isUp());
+            stage.await("the power fails", () -> !learner.isUp());
 
-            stage.await("it restarts", learner::isUp);
+            stage.await("the learner restarts", learner::isUp);
             awaitCaughtUp();
         }
     }
@@ -154,7 +154,7 @@ class LogPartScenarioTest {
             create(MISSED / 2);
             long parts = leader.process().sentParts();
             learner.storage().hangUntil(0);
-            stage.await("it gets on", () -> learner.serves() || leader.process().sentParts() > parts);
+            stage.await("the learner makes progress", () -> learner.serves() || leader.process().sentParts() > parts);
         }
         assertThat(learner.serves()).isTrue();
     }
@@ -213,7 +213,7 @@ class LogPartScenarioTest {
         for (int i = 0; i < 20; i++) {
             other.send(ClientStage.set(ClientStage.A));
         }
-        stage.await("all are committed", () -> leader.tree().lastZxid() >= before + 20);
+        stage.await("all writes are committed", () -> leader.tree().lastZxid() >= before + 20);
         stage.pass(50);
         stage.mend();
         clients.awaitAllServing();

@@ -95,7 +95,7 @@ class LongLineScenarioTest {
         answering.wipe();
         stage.mend();
         stage.boot(answering.sid());
-        stage.await("it has data again", () -> !answering.isBlank());
+        stage.await("the server has data again", () -> !answering.isBlank());
         assertThat(answering.durable().zxid).isGreaterThanOrEqualTo(write.zxid());
     }
 
@@ -199,10 +199,10 @@ class LongLineScenarioTest {
         begin(new Stage(3));
         List<Probe> silent =
                 Stream.generate(() -> Probe.at(leader, 2_000)).limit(1_500).toList();
-        stage.await("all are open", () -> silent.stream().allMatch(Probe::isOpen));
-        stage.await("the first have ended", () -> leader.tree().sessions().size() < silent.size());
+        stage.await("all sessions are open", () -> silent.stream().allMatch(Probe::isOpen));
+        stage.await("the first sessions have expired", () -> leader.tree().sessions().size() < silent.size());
         long startMs = stage.nowMs();
-        stage.await("all have", () -> leader.tree().sessions().isEmpty());
+        stage.await("all sessions have expired", () -> leader.tree().sessions().isEmpty());
         assertThat(stage.nowMs() - startMs).isLessThanOrEqualTo(ROUND_TRIP_MS_MAX);
     }
 
@@ -211,10 +211,10 @@ class LongLineScenarioTest {
         begin(new Stage(3));
         List<Probe> silent =
                 Stream.generate(() -> Probe.at(leader, 400)).limit(1_000).toList();
-        stage.await("all are open", () -> silent.stream().allMatch(Probe::isOpen));
+        stage.await("all sessions are open", () -> silent.stream().allMatch(Probe::isOpen));
         stage.isolate(leader.sid());
         long before = leader.logged().zxid;
-        stage.await("it resigns", () -> !leader.serves());
+        stage.await("the leader resigns", () -> !leader.serves());
         assertThat(leader.logged().zxid - before).isEqualTo(256);
     }
 

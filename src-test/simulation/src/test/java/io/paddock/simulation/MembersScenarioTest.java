@@ -52,7 +52,7 @@ class MembersScenarioTest {
         Probe probe = stage.session(leader);
         stage.done(change(probe, Members.line(4, true) + "," + Members.line(5, true), null));
         awaitVoters(List.of(1L, 2L, 3L, 4L, 5L), List.of(1L, 2L, 3L, 4L, 5L));
-        assertThat(leader.serves()).as("nobody is disconnected").isTrue();
+        assertThat(leader.serves()).as("no client is disconnected").isTrue();
         stage.powerOff(1, Loss.ALL_SURVIVES);
         stage.powerOff(2, Loss.ALL_SURVIVES);
         stage.leaderOf(3, 4, 5);
@@ -81,11 +81,11 @@ class MembersScenarioTest {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         Probe.Request change = change(probe, null, Long.toString(leader.sid()));
-        stage.await("an answer", change::answered);
+        stage.await("a response", change::answered);
         assertThat(change.err()).isZero();
         long startMs = stage.nowMs();
         stage.await(
-                "another leads",
+                "another server leads",
                 () -> stage.simulation().peers().values().stream().anyMatch(peer -> peer != leader && peer.leads()));
         assertThat(stage.nowMs() - startMs).isLessThan(60);
         stage.leaderOf(1, 2, 3, 4, 5);
@@ -98,7 +98,7 @@ class MembersScenarioTest {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         Probe.Request change = change(probe, Members.line(4, true), null);
-        stage.await("it is committed here", () -> leader.ensemble().isVoter(4));
+        stage.await("the leader commits the change", () -> leader.ensemble().isVoter(4));
         stage.powerOff(leader.sid(), Loss.ALL_SURVIVES);
         assertThat(change.answered()).isTrue();
         List<Long> others = List.of(1L, 2L, 3L, 4L, 5L).stream()
@@ -216,7 +216,7 @@ class MembersScenarioTest {
         three.pass(20);
         assertThat(old.knowsOfChange()).isTrue();
         three.await(
-                "another leads",
+                "another server leads",
                 () -> three.simulation().peers().values().stream().anyMatch(peer -> peer != old && peer.leads()));
         three.mend();
         three.leaderOf(1, 2, 3);
@@ -231,7 +231,7 @@ class MembersScenarioTest {
         stage.done(change(probe, Members.line(4, true) + "," + Members.line(5, true), null));
         awaitVoters(List.of(1L, 2L, 3L, 4L, 5L), List.of(1L, 2L, 3L, 4L, 5L));
         change(probe, null, Long.toString(leader.sid()));
-        stage.await("it hands over", () -> leader.replicaRole() instanceof Discovering);
+        stage.await("the leader hands over", () -> leader.replicaRole() instanceof Discovering);
         SimPeer appointed = stage.peer(((Discovering) leader.replicaRole()).leader());
         stage.powerOff(appointed.sid(), Loss.ALL_SURVIVES);
         long[] others = stage.simulation().peers().keySet().stream()
@@ -265,7 +265,7 @@ class MembersScenarioTest {
         Probe probe = lone.session(leader);
         leader.storage().hangUntil(lone.nowMs() + 10_000);
         change(probe, Members.line(3, true), null);
-        lone.await("3 has it", () -> lone.peer(3).knowsOfChange());
+        lone.await("server 3 knows of the change", () -> lone.peer(3).knowsOfChange());
         lone.pass(50);
         lone.powerOff(1, Loss.NOTHING_SURVIVES);
         lone.boot(1);
@@ -283,7 +283,7 @@ class MembersScenarioTest {
         Probe probe = lone.session(leader);
         lone.simulation().world().network().cut(3, 1);
         change(probe, Members.line(3, true), null);
-        lone.await("3 has it", () -> lone.peer(3).knowsOfChange());
+        lone.await("server 3 knows of the change", () -> lone.peer(3).knowsOfChange());
         lone.pass(50);
         leader.storage().hangUntil(lone.nowMs() + 10_000);
         probe.create("/behind");
@@ -317,7 +317,7 @@ class MembersScenarioTest {
     }
 
     private void refused(Probe.Request request, ErrorCode code) {
-        stage.await("an answer", request::answered);
+        stage.await("a response", request::answered);
         assertThat(request.err()).isEqualTo(code.code());
     }
 }

@@ -162,7 +162,7 @@ class ObserverScenarioTest {
         long master = masterOf(4);
         EnsembleRole before = stage.peer(4).replicaRole();
         network().cut(leader.sid(), master);
-        stage.await("it leaves its leader", () -> !stage.peer(master).serves());
+        stage.await("the observer master leaves its leader", () -> !stage.peer(master).serves());
         stage.pass(20);
         assertThat(stage.peer(4).replicaRole()).isNotSameAs(before);
 
@@ -204,7 +204,7 @@ class ObserverScenarioTest {
         SimPeer leader = stage.leaderOf(1, 2);
         stage.peer(3).wipe();
         stage.boot(3);
-        stage.await("it is restored", stage.peer(3)::restores);
+        stage.await("server 3 restores", stage.peer(3)::restores);
         stage.peer(3).storage().hangUntil(stage.nowMs() + 800);
         stage.leaderOf(3);
         assertThat(masterOf(3)).isNotEqualTo(leader.sid());
@@ -226,7 +226,7 @@ class ObserverScenarioTest {
         SimPeer observer = observerWithoutALog();
         Reconfig promotion = new Reconfig(Members.line(4, true), null, null, -1);
         stage.done(stage.session(stage.peer(1)).send(OpCode.RECONFIG, promotion, List.of(new AuthId("super", ""))));
-        stage.await("it follows", () -> observer.replicaRole() instanceof Following);
+        stage.await("the former observer follows", () -> observer.replicaRole() instanceof Following);
 
         stage.powerOff(4, Loss.NOTHING_SURVIVES);
         stage.boot(4);
@@ -240,7 +240,7 @@ class ObserverScenarioTest {
         long epoch = observer.currentEpochOnDisk();
         stage.leaderOf(4).kill("for another epoch");
         stage.await(
-                "it observes the next leader",
+                "the observer joins the next leader",
                 () -> observer.replicaRole() instanceof Observing now && now.epoch() > epoch);
         assertThat(observer.currentEpochOnDisk()).isEqualTo(epoch);
     }

@@ -29,7 +29,7 @@ class OracleScenarioTest {
         Probe atSecond = stage.session(stage.peer(2));
         stage.isolate(2);
         Probe.Request lost = atSecond.create("/lost");
-        stage.await("the first leads", stage.peer(1)::leads);
+        stage.await("server 1 leads", stage.peer(1)::leads);
         stage.leaderOf(1, 3);
         stage.done(stage.session(stage.peer(3)).create("/alone"));
         assertThat(lost.answered()).isFalse();
@@ -73,7 +73,7 @@ class OracleScenarioTest {
         for (long epoch = 2; epoch <= 6; epoch += 2) {
             firstLeadsAlone();
             assertThat(stage.peer(1).currentEpochOnDisk()).isEqualTo(epoch);
-            stage.peer(1).kill("to begin again");
+            stage.peer(1).kill("to restart");
         }
     }
 }

@@ -34,7 +34,7 @@ class PowerScenarioTest {
         Collection<SimPeer> peers = stage.simulation().peers().values();
         stage.boot(sids);
         for (int round = 0; round < 24; round++) {
-            stage.await("all serve", () -> peers.stream().allMatch(SimPeer::serves));
+            stage.await("all servers serve", () -> peers.stream().allMatch(SimPeer::serves));
             peers.forEach(peer -> peer.storage().losePowerAfter(-1));
             Probe probe = stage.session(
                     peers.stream().filter(SimPeer::leads).findFirst().orElse(stage.peer(1)));
@@ -53,7 +53,7 @@ class PowerScenarioTest {
             }
             stage.pass(500);
         }
-        stage.await("all serve", () -> peers.stream().allMatch(SimPeer::serves));
+        stage.await("all servers serve", () -> peers.stream().allMatch(SimPeer::serves));
         for (SimPeer peer : peers) {
             assertThat(peer.storage().files()).anyMatch(name -> name.startsWith("paddock.cut-"));
             for (int round = 0; round < 24; round++) {
@@ -104,7 +104,7 @@ class PowerScenarioTest {
         }
         stage.boot(1);
         assertThat(peer.isBlank()).isTrue();
-        stage.await("it serves", peer::serves);
+        stage.await("the server serves", peer::serves);
         assertThat(stage.has(peer, LONG_PATH)).isTrue();
     }
 }

@@ -125,7 +125,7 @@ final class RandomFaults {
     private void rot() {
         SimPeer victim = any();
         if (world.survivesWithout(victim)) {
-            victim.kill("a byte of its log rots");
+            victim.kill("a byte of its log is corrupted");
             if (!victim.isUp()) {
                 victim.storage().rot();
                 victim.boot();

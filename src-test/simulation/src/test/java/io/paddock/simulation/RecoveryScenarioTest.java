@@ -112,7 +112,7 @@ class RecoveryScenarioTest {
     private void fetchOnly(long sid) {
         stage.boot(1, sid);
         stage.await("the transfer", stage.peer(sid)::restores);
-        stage.await("its end", () -> !stage.peer(sid).restores());
+        stage.await("the end of the transfer", () -> !stage.peer(sid).restores());
         peers.forEach(SimPeer::crash);
         assertThat(disaster.isRecovered(stage.peer(sid))).isTrue();
     }

@@ -108,7 +108,7 @@ class WaitingScenarioTest {
             stage.done(ending.createEphemeral("/lock"));
             hangAllDisks();
             proposed(ending.send(OpCode.CLOSE_SESSION, new CloseSession()));
-            stage.await("it is told of its end", Probe.resume(ending, peer)::isRefused);
+            stage.await("the closed session is refused", Probe.resume(ending, peer)::isRefused);
 
             stage.done(reader.sync());
 

@@ -26,7 +26,7 @@ record Transcript(Path file, List<String> lines) {
     static Transcript read(Path file) throws IOException {
         Transcript transcript = new Transcript(file, Files.readAllLines(file));
         if (transcript.shows().isEmpty()) {
-            throw transcript.wrong(0, "the first line is '# ' and a sentence that says what the transcript shows");
+            throw transcript.wrong(0, "the first line must be '# ' and a sentence that describes the transcript");
         }
         return transcript;
     }
@@ -91,7 +91,7 @@ record Transcript(Path file, List<String> lines) {
         Matcher after = Sentence.pattern(AFTER).matcher(line);
         if (after.matches()) {
             if (after.group(1).compareTo(name()) >= 0 || !Files.exists(file.resolveSibling(after.group(1)))) {
-                throw wrong(index, "it can only go on where an earlier transcript ends");
+                throw wrong(index, "'after' must name an existing transcript that sorts before this one");
             }
             OneServer server = read(file.resolveSibling(after.group(1))).play(new ArrayList<>());
             server.take();
@@ -133,7 +133,7 @@ record Transcript(Path file, List<String> lines) {
     private IllegalStateException unknown(int index, List<String> shapes) {
         return wrong(
                 index,
-                "'" + lines.get(index) + "' is no line that can stand here. It may be one of\n  "
+                "'" + lines.get(index) + "' is not valid here. Expected one of:\n  "
                         + String.join("\n  ", shapes));
     }
 

@@ -22,7 +22,7 @@ class TranscriptTest {
     private static final Path DIRECTORY =
             Path.of(System.getProperty("paddock.root"), "src-test", "simulation", "transcripts");
 
-    private static final String ACCEPT = "If that is right, write it into the files and read the difference:\n"
+    private static final String ACCEPT = "If the change is intended, rewrite the files and review the diff:\n"
             + "  ./mvnw -pl src-test/simulation -am test -Dtest=TranscriptTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dscenario.rewrite=true\n";
 
@@ -53,9 +53,9 @@ class TranscriptTest {
             return;
         }
         List<String> difference = DiffUtils.generateUnifiedDiff(
-                "as written in " + file.getFileName(), "as it is now", now, DiffUtils.diff(now, right), 3);
+                "as written in " + file.getFileName(), "actual", now, DiffUtils.diff(now, right), 3);
         assertThat(difference)
-                .withFailMessage(() -> "The server does something else than " + file + " says:\n\n"
+                .withFailMessage(() -> "The server's actions differ from " + file + ":\n\n"
                         + String.join("\n", difference) + "\n\n" + ACCEPT)
                 .isEmpty();
     }

@@ -42,7 +42,7 @@ public final class TestAuthority {
             Files.createDirectories(folder);
             return new TestAuthority(folder, authority);
         } catch (Exception e) {
-            throw new AssertionError("no authority can be made", e);
+            throw new AssertionError("cannot create the test CA", e);
         }
     }
 
@@ -78,7 +78,7 @@ public final class TestAuthority {
         try {
             return certificate.buildIssuedBy(authority);
         } catch (Exception e) {
-            throw new AssertionError("no certificate can be made", e);
+            throw new AssertionError("cannot create a test certificate", e);
         }
     }
 

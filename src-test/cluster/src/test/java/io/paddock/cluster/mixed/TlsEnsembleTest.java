@@ -138,7 +138,7 @@ class TlsEnsembleTest {
             socket.setSoTimeout((int) patience.toMillis());
             try {
                 if (socket.getInputStream().read() < 0) {
-                    throw new IOException("it was closed");
+                    throw new IOException("the connection was closed");
                 }
             } catch (java.net.SocketTimeoutException staysOpen) {
                 // It waits for a greeting.

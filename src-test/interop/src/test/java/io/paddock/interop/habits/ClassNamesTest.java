@@ -42,7 +42,7 @@ class ClassNamesTest {
     @Test
     void digestsAreThoseOfZooKeeper() throws Exception {
         assumeThat(System.getProperty("sun.jnu.encoding"))
-                .as("by which this process can pass on a letter that is not ASCII")
+                .as("the encoding in which this process passes non-ASCII arguments")
                 .isEqualTo("UTF-8");
         Outcome made = run(
                 Installation.paddock(),

@@ -53,7 +53,7 @@ class DashboardsTest {
         try (ServerProcess server = setup.start()) {
             assertThat(shown(server)).containsAllEntriesOf(expected.get(STANDALONE));
             assertThat(server.ask("mntr"))
-                    .as("what the page has, the word has")
+                    .as("mntr also has the JVM metrics of the Prometheus page")
                     .containsPattern("zk_jvm_memory_pool_bytes_used\\{pool=\"[^\"]+\"}\t\\d");
         }
     }

@@ -89,7 +89,7 @@ class KeptHistoryTest {
             try (RawClient client = RawClient.session(server.port())) {
                 assertThat(client.call(Op.GET_DATA, Requests.read("/n-0000000005", false))
                                 .err())
-                        .as("what came after the copy with the date")
+                        .as("reading a znode that is newer than the dated snapshot copy")
                         .isZero();
             }
         }

@@ -134,7 +134,7 @@ enum ClientKind {
 
         private ZooKeeper ready() throws InterruptedException {
             if (!loggedIn.await(20, TimeUnit.SECONDS)) {
-                throw new AssertionError("no login: " + last.get());
+                throw new AssertionError("not authenticated: " + last.get());
             }
             return client;
         }

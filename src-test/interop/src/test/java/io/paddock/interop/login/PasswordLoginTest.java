@@ -117,7 +117,7 @@ class PasswordLoginTest {
             assertThat(bob.mayRead(path)).isFalse();
             assertThat(admin.mayRead(path)).as("superUser.1").isTrue();
             assertThat(superUser.mayRead(path))
-                    .as("super has the right to all that is of scheme sasl")
+                    .as("the user super matches every ACL of the scheme sasl")
                     .isTrue();
         }
     }
