@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code localSessionsEnabled} in an ensemble of Paddock and ZooKeeper servers, with either product as the leader. */
+/** {@code localSessionsEnabled} in an ensemble of Paddock and ZooKeeper servers, before and after a leader change. */
 class LocalSessionsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
