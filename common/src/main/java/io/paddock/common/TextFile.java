@@ -33,7 +33,7 @@ public final class TextFile {
                     .decode(ByteBuffer.wrap(in.readAllBytes()))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new NotInEncoding(plain);
+            throw new WrongEncoding(plain);
         }
     }
 
@@ -109,12 +109,12 @@ public final class TextFile {
     }
 
     /** The bytes are not valid text in the expected encoding. */
-    public static final class NotInEncoding extends CharacterCodingException {
+    public static final class WrongEncoding extends CharacterCodingException {
         private static final long serialVersionUID = 1;
 
         private final String message;
 
-        public NotInEncoding(Charset expected) {
+        public WrongEncoding(Charset expected) {
             message = "it is not encoded in " + expected + "; save it in that encoding";
         }
 

@@ -2,7 +2,7 @@
  * The words that client and server share: {@link Zxid}, {@link Path}, {@link Stat}, {@link Acl}, {@link CreateMode}, and
  * the two tables of the protocol, {@link OpCode} and {@link ErrorCode}.
  *
- * <p>Beside them stands what both do alike with their surroundings: {@link TextFile} reads what people write, {@link NameMemory}
+ * <p>Beside them stands what both do alike with their surroundings: {@link TextFile} reads what people write, {@link DnsCacheTtl}
  * finds servers that have moved, {@link PrivateFiles} creates files that only their owner can read.
  *
  * <p>Everything here is an immutable value or has no state, but for the cache {@code KnownAcls}, which changes no

@@ -62,7 +62,7 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
      * Null without listeners. It is no stage of this future: a stage runs when the result can be seen already, and after those that were
      * added later.
      */
-    private RequestEnd end;
+    private RequestOutcomeNotifier end;
 
     private WatchHook watchHook;
     private Runnable acceptHook;
@@ -131,7 +131,7 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
 
     /** Lets them see this request, from before it is sent. */
     void seenBy(List<RequestListener> listeners) {
-        end = new RequestEnd(listeners, op, path);
+        end = new RequestOutcomeNotifier(listeners, op, path);
     }
 
     @Override

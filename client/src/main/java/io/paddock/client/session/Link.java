@@ -74,7 +74,7 @@ final class Link implements FrameListener {
     private int silentAuths;
 
     /** Null but while it logs in. */
-    private LinkLogin login;
+    private ClientSaslExchange login;
 
     /** The server has offered to track writes. */
     private boolean tracksWrites;
@@ -318,7 +318,7 @@ final class Link implements FrameListener {
     /** Proves by SASL who the client is, before anything else is sent. */
     void logIn(SaslLogin with, Runnable loggedIn) {
         phase = Phase.LOGIN;
-        LinkLogin.Line line = new LinkLogin.Line() {
+        ClientSaslExchange.Line line = new ClientSaslExchange.Line() {
             @Override
             public void send(byte[] token) {
                 if (phase == Phase.LOGIN) {
@@ -343,7 +343,7 @@ final class Link implements FrameListener {
                 }
             }
         };
-        login = new LinkLogin(
+        login = new ClientSaslExchange(
                 with, line, session.loop().connectingPool(), session.loop().executor());
         login.begin(channel.remoteAddress());
     }

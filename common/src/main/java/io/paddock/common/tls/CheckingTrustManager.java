@@ -15,20 +15,20 @@ import javax.security.auth.x500.X500Principal;
 final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     /** The certificate is trusted, but its holder is rejected. The message is a clause about the certificate. */
-    static final class NotLetIn extends CertificateException {
+    static final class PeerRejected extends CertificateException {
         private static final long serialVersionUID = 1;
 
-        NotLetIn(String message) {
+        PeerRejected(String message) {
             super(message);
         }
     }
 
     /** A suppressed exception that names the rejected certificate, because Java's own exception does not. */
-    static final class Shown extends Exception {
+    static final class PresentedCertificate extends Exception {
         private static final long serialVersionUID = 1;
         private static final int NAME_MAX = 120;
 
-        Shown(X509Certificate certificate) {
+        PresentedCertificate(X509Certificate certificate) {
             super(name(certificate.getSubjectX500Principal()) + ", signed by "
                     + name(certificate.getIssuerX500Principal()));
         }
@@ -40,7 +40,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private interface Judgement {
+    private interface ChainValidation {
         void pass() throws CertificateException;
     }
 
@@ -60,11 +60,11 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         this.servers = servers == null ? NONE : servers;
     }
 
-    private static void judge(X509Certificate certificate, Judgement judgement) throws CertificateException {
+    private static void judge(X509Certificate certificate, ChainValidation judgement) throws CertificateException {
         try {
             judgement.pass();
         } catch (CertificateException refused) {
-            refused.addSuppressed(new Shown(certificate));
+            refused.addSuppressed(new PresentedCertificate(certificate));
             throw refused;
         }
     }
@@ -76,7 +76,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         try {
             check.check(certificate, host);
         } catch (CertificateException e) {
-            throw new NotLetIn(e.getMessage());
+            throw new PeerRejected(e.getMessage());
         }
     }
 
@@ -94,7 +94,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new NotLetIn("the client's address is unknown");
+        throw new PeerRejected("the client's address is unknown");
     }
 
     @Override
@@ -111,7 +111,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new NotLetIn("the server's address is unknown");
+        throw new PeerRejected("the server's address is unknown");
     }
 
     /** Checks a chain outside a handshake. The caller has verified that the client holds the private key. */

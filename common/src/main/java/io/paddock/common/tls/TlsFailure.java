@@ -61,7 +61,7 @@ public final class TlsFailure {
     private static String shown(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             for (Throwable note : cause.getSuppressed()) {
-                if (note instanceof CheckingTrustManager.Shown) {
+                if (note instanceof CheckingTrustManager.PresentedCertificate) {
                     return ". It presented " + note.getMessage();
                 }
             }
@@ -118,7 +118,7 @@ public final class TlsFailure {
                             "the revocation status of " + certificate + " is unknown: " + message,
                             "It must name a CRL or OCSP responder that this machine can reach; " + prefix
                                     + "crl=false with " + prefix + "ocsp=false turns the check off");
-        } else if (cause instanceof CheckingTrustManager.NotLetIn) {
+        } else if (cause instanceof CheckingTrustManager.PeerRejected) {
             return new Finding(certificate + " failed hostname verification: " + message, hostCheck);
         } else if (cause instanceof CertPathBuilderException) {
             return new Finding(

@@ -65,7 +65,7 @@ public final class ActivityCost {
 
     private static void report(List<String> samples, LoadResult load) {
         long hits = samples.stream()
-                .filter(sample -> sample.contains(ROOM + "LoopActivity.") || sample.contains(ROOM + "Draw."))
+                .filter(sample -> sample.contains(ROOM + "LoopActivity.") || sample.contains(ROOM + "WeightedSampler."))
                 .count();
         System.out.printf(
                 Locale.ROOT,

@@ -1,9 +1,9 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Dialogues;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.LoadResult;
 import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.RecipeLoad;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,12 +41,12 @@ final class Applications {
     /** The clients share so many locks, which are leaves. */
     private static Traffic.Load locks(int locks) {
         return (targets, nanos) ->
-                Dialogues.run(targets, CLIENTS, client -> new LockRecipe(PATHS.leaf(client % locks)), nanos);
+                RecipeLoad.run(targets, CLIENTS, client -> new LockRecipe(PATHS.leaf(client % locks)), nanos);
     }
 
     private static Traffic.Load counters(int counters) {
         return (targets, nanos) ->
-                Dialogues.run(targets, CLIENTS, client -> new CounterRecipe(PATHS.leaf(client % counters)), nanos);
+                RecipeLoad.run(targets, CLIENTS, client -> new CounterRecipe(PATHS.leaf(client % counters)), nanos);
     }
 
     /** Each checks a folder, creates an ephemeral in it, writes a leaf, and deletes an earlier ephemeral once there are enough. */

@@ -1,7 +1,7 @@
 package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Frames;
-import io.paddock.benchmarks.load.Regulars;
+import io.paddock.benchmarks.load.LatencyProbeClients;
 import io.paddock.benchmarks.load.Target;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class BackupInterference implements Workload {
                 Directories.copy(data, server.dataDirectory());
                 server.start();
                 Work work = work(options.znodes());
-                try (Regulars writers = Regulars.of(Target.plain(server.port()), CLIENTS)) {
+                try (LatencyProbeClients writers = LatencyProbeClients.of(Target.plain(server.port()), CLIENTS)) {
                     long nanos = options.roundNanos();
                     askFor(writers, nanos, work); // Not counted: the virtual machine warms up.
                     double before = p99Millis(askFor(writers, nanos, work));
@@ -57,7 +57,7 @@ final class BackupInterference implements Workload {
                 ratio.figure(name(), "p99 meanwhile / without", Aim.atMost(1.3)));
     }
 
-    private static Histogram askFor(Regulars writers, long nanos, Work work) {
+    private static Histogram askFor(LatencyProbeClients writers, long nanos, Work work) {
         long end = System.nanoTime() + nanos;
         return writers.askUntil(() -> System.nanoTime() - end > 0, work);
     }

@@ -2,7 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Target;
 import io.paddock.testsupport.FreePorts;
-import io.paddock.testsupport.network.LongLines;
+import io.paddock.testsupport.network.HighLatencyNetwork;
 import io.paddock.testsupport.network.Network;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +15,7 @@ public final class BenchedEnsemble implements AutoCloseable {
     private static final int MEMBERS = Integer.getInteger("paddock.voters", 3);
 
     private final List<BenchedServer> members = new ArrayList<>();
-    private final LongLines lines;
+    private final HighLatencyNetwork lines;
 
     /** Not started. */
     public BenchedEnsemble(Contender contender, Options options) throws IOException {
@@ -33,7 +33,7 @@ public final class BenchedEnsemble implements AutoCloseable {
             member.becomeMember(sid);
             members.add(member);
         }
-        lines = new LongLines(Duration.ofNanos(Math.round(options.lineMs() * 1e6)));
+        lines = new HighLatencyNetwork(Duration.ofNanos(Math.round(options.lineMs() * 1e6)));
         Network network = byLines ? lines : Network.LOOPBACK;
         Iterator<Integer> ports = FreePorts.some(2 * MEMBERS).iterator();
         for (int sid = 1; sid <= MEMBERS; sid++) {

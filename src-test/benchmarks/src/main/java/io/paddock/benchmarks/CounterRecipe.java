@@ -1,7 +1,7 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Dialogue;
 import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.RecipeClient;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.ReplyHeader;
@@ -9,7 +9,7 @@ import io.paddock.common.wire.WireInput;
 import java.io.IOException;
 
 /** Reads a znode and writes it with the version that was read. Retries if another client has written first. */
-final class CounterRecipe implements Dialogue {
+final class CounterRecipe implements RecipeClient {
     private final String counter;
     private final byte[] read;
     private boolean writing;
@@ -31,7 +31,7 @@ final class CounterRecipe implements Dialogue {
         if (header.err() == ErrorCode.BAD_VERSION.code()) {
             return begin();
         }
-        Dialogue.requireSuccess(header);
+        RecipeClient.requireSuccess(header);
         if (writing) {
             return DONE;
         }

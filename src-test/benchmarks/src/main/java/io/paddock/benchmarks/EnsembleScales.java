@@ -1,6 +1,6 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Audience;
+import io.paddock.benchmarks.load.FrameCountingClients;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import java.io.IOException;
@@ -29,7 +29,8 @@ final class EnsembleScales {
     private static void bulkImport(Trial trial) throws IOException {
         byte[] write = Frames.setData("/", MEGABYTE);
         try (BenchedEnsemble ensemble = trial.startEnsemble();
-                Audience importer = Audience.of(ensemble.follower().port(), 1)) {
+                FrameCountingClients importer =
+                        FrameCountingClients.of(ensemble.follower().port(), 1)) {
             trial.time("write", ensemble.leader(), () -> importer.ask(write, trial.size()));
             trial.note("resident leader, MB", ensemble.leader().residentBytes() / 1e6);
         }
@@ -39,7 +40,8 @@ final class EnsembleScales {
     private static void burst(Trial trial) throws IOException {
         byte[] write = Frames.setData("/", MEGABYTE);
         try (BenchedEnsemble ensemble = trial.startEnsemble();
-                Audience writers = Audience.of(ensemble.leader().port(), trial.size())) {
+                FrameCountingClients writers =
+                        FrameCountingClients.of(ensemble.leader().port(), trial.size())) {
             trial.time("write", ensemble.follower(), () -> writers.ask(write));
         }
     }
@@ -54,7 +56,7 @@ final class EnsembleScales {
             long without = znodes(first);
             byte[] register = Frames.createSequentialEphemerals(Paths.TOP + "/instance-", EPHEMERALS_EACH);
             for (int opened = 0; opened < trial.size(); opened += SESSIONS_AT_A_TIME) {
-                try (Audience gone = Audience.of(first.port(), SESSIONS_AT_A_TIME)) {
+                try (FrameCountingClients gone = FrameCountingClients.of(first.port(), SESSIONS_AT_A_TIME)) {
                     gone.ask(register);
                 }
             }

@@ -43,7 +43,7 @@ enum GreedyClient {
 
     static void prepare(FrameSocket client) throws IOException {
         client.ask(Frames.create(LARGE, new byte[DATA_BYTES]));
-        LongLists.fill(client, PARENT, CHILDREN);
+        ChildListLoads.fill(client, PARENT, CHILDREN);
     }
 
     /** Returns the number of responses that the client has received in time. */

@@ -1,6 +1,6 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Audience;
+import io.paddock.benchmarks.load.FrameCountingClients;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
@@ -108,7 +108,7 @@ final class HeapScales {
     private static void readers(Trial trial) throws IOException {
         try (BenchedServer server = trial.startServer();
                 FrameSocket writer = FrameSocket.withSession(server.port());
-                Audience readers = Audience.of(server.port(), trial.size())) {
+                FrameCountingClients readers = FrameCountingClients.of(server.port(), trial.size())) {
             writer.ask(Frames.create(Paths.TOP, new byte[1_000_000]));
             trial.time("read", server, () -> readers.ask(Frames.getData(Paths.TOP), READS_EACH));
         }

@@ -1,6 +1,6 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Audience;
+import io.paddock.benchmarks.load.FrameCountingClients;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class HugeData {
     private static void alone(Trial trial) throws IOException {
         try (BenchedServer server = allow(new BenchedServer(trial.contender(), trial.options()))) {
             write(trial, server.start());
-            try (Audience readers = Audience.of(server.port(), READERS)) {
+            try (FrameCountingClients readers = FrameCountingClients.of(server.port(), READERS)) {
                 trial.time("read", server, () -> {
                     for (int i = 0; i < READ_BYTES_EACH / trial.size(); i++) {
                         readers.ask(Frames.getData(Paths.TOP), 1);

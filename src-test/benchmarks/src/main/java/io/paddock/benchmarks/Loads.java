@@ -2,8 +2,8 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Churn;
 import io.paddock.benchmarks.load.Loader;
-import io.paddock.benchmarks.load.Returns;
-import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.PingingSessions;
+import io.paddock.benchmarks.load.ReconnectLoad;
 import io.paddock.benchmarks.load.Work;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +51,7 @@ final class Loads {
     /** That load, while so many other sessions only ping. */
     static Traffic.Load besideIdle(int sessions, Traffic.Load busy) {
         return (targets, nanos) -> {
-            try (Swarm idle = new Swarm(targets, sessions, PING_MS)) {
+            try (PingingSessions idle = new PingingSessions(targets, sessions, PING_MS)) {
                 idle.awaitAnswers(sessions);
                 return busy.run(targets, nanos);
             }
@@ -75,7 +75,7 @@ final class Loads {
 
     /** One client comes back to its session again and again. */
     static Traffic.Load returns() {
-        return (targets, nanos) -> Returns.run(targets.get(0), nanos);
+        return (targets, nanos) -> ReconnectLoad.run(targets.get(0), nanos);
     }
 
     /** So many clients at a time connect, create an ephemeral and close their session. */

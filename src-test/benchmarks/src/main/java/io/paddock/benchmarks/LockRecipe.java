@@ -1,7 +1,7 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Dialogue;
 import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.RecipeClient;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.wire.WireInput;
@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.UUID;
 
 /** Acquires a lock and releases it at once, with the same requests and znode names as Curator's mutex. */
-final class LockRecipe implements Dialogue {
+final class LockRecipe implements RecipeClient {
     private static final int SEQUENCE_DIGITS = 10;
 
     private enum Step {
@@ -44,7 +44,7 @@ final class LockRecipe implements Dialogue {
         if (step == Step.WATCHING && header.err() == ErrorCode.NO_NODE.code()) {
             return list();
         }
-        Dialogue.requireSuccess(header);
+        RecipeClient.requireSuccess(header);
         return switch (step) {
             case CREATING -> {
                 own = body.string();

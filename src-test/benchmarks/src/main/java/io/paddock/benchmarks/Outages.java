@@ -2,7 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
-import io.paddock.benchmarks.load.Regulars;
+import io.paddock.benchmarks.load.LatencyProbeClients;
 import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class Outages implements Workload {
     }
 
     private static void followerBriefly(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        try (Regulars clients = readersOfFollower(ensemble)) {
+        try (LatencyProbeClients clients = readersOfFollower(ensemble)) {
             ensemble.cutOff(ensemble.follower(), SHORT);
             clients.askUntil(after(SHORT.plus(PEACE)), connection -> READ);
             trial.note("of " + CLIENTS + " readers disconnected", clients.lost());
@@ -72,15 +72,16 @@ final class Outages implements Workload {
     }
 
     private static void followerForGood(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        try (Regulars clients = readersOfFollower(ensemble)) {
+        try (LatencyProbeClients clients = readersOfFollower(ensemble)) {
             ensemble.cutOff(ensemble.follower(), LONG);
             trial.time("until its readers are sent away", () -> clients.askUntil(after(LONG), connection -> READ));
         }
     }
 
-    private static Regulars readersOfFollower(BenchedEnsemble ensemble) throws IOException {
+    private static LatencyProbeClients readersOfFollower(BenchedEnsemble ensemble) throws IOException {
         ensemble.start();
-        Regulars clients = Regulars.of(Target.plain(ensemble.follower().port()), CLIENTS, SESSION_TIMEOUT_MS);
+        LatencyProbeClients clients =
+                LatencyProbeClients.of(Target.plain(ensemble.follower().port()), CLIENTS, SESSION_TIMEOUT_MS);
         clients.askUntil(after(PEACE), connection -> READ);
         return clients;
     }

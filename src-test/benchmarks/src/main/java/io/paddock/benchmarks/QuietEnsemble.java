@@ -3,7 +3,7 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.LoadResult;
 import io.paddock.benchmarks.load.Loader;
-import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.PingingSessions;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
 import java.util.List;
@@ -42,7 +42,7 @@ final class QuietEnsemble implements Workload {
 
     private static void live(Trial trial) throws IOException {
         try (BenchedEnsemble ensemble = trial.startEnsemble();
-                Swarm sessions = new Swarm(ensemble.targets(), SESSIONS, PING_MS)) {
+                PingingSessions sessions = new PingingSessions(ensemble.targets(), SESSIONS, PING_MS)) {
             sessions.awaitAnswers(SESSIONS);
             TrafficServers.fill(ensemble.leader(), PATHS);
             writeAndRest(trial, "new", ensemble);

@@ -3,7 +3,7 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.LoadResult;
 import io.paddock.benchmarks.load.Loader;
-import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.PingingSessions;
 import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
 import java.util.List;
@@ -39,7 +39,8 @@ final class QuietScales {
     /** Sessions that only ping; then an operator lists them each second. */
     private static void idle(Trial trial) throws IOException {
         try (BenchedServer server = trial.startServer();
-                Swarm swarm = new Swarm(List.of(Target.plain(server.port())), trial.size(), PING_MS)) {
+                PingingSessions swarm =
+                        new PingingSessions(List.of(Target.plain(server.port())), trial.size(), PING_MS)) {
             swarm.awaitAnswers(trial.size());
             byte[] read = Frames.exists("/", false);
             pace(trial, "reads", server, read);

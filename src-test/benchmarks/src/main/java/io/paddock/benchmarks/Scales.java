@@ -4,7 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
-import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.PingingSessions;
 import io.paddock.benchmarks.load.Target;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class Scales {
         all.addAll(RestartScales.all());
         all.addAll(Acls.scales());
         all.addAll(HugeData.scales());
-        all.addAll(ClumsyScales.all());
+        all.addAll(WastefulClientScales.all());
         return all;
     }
 
@@ -111,7 +111,7 @@ final class Scales {
     private static void sessions(Trial trial) throws IOException {
         try (BenchedEnsemble ensemble = trial.startEnsemble()) {
             BenchedServer leader = ensemble.leader();
-            try (Swarm swarm = new Swarm(ensemble.targets(), trial.size(), PING_MS)) {
+            try (PingingSessions swarm = new PingingSessions(ensemble.targets(), trial.size(), PING_MS)) {
                 trial.time("open", () -> swarm.awaitAnswers(trial.size()));
                 trial.noteHeap(leader);
                 trial.time("all back after the leader is killed", () -> {
@@ -131,8 +131,8 @@ final class Scales {
                     .start();
             try (Loader busy = Loader.connect(server.port(), trial.size())) {
                 busy.finish(Work.counted(WARMING_READS, i -> read), READS_EACH);
-                try (Swarm swarm =
-                        new Swarm(List.of(Target.plain(server.port())), trial.size(), PING_MS, trial.size())) {
+                try (PingingSessions swarm = new PingingSessions(
+                        List.of(Target.plain(server.port())), trial.size(), PING_MS, trial.size())) {
                     Work reads = Work.counted(BUSY_READS_MAX, i -> swarm.answers() < trial.size() ? read : null);
                     trial.time("all have a session", () -> {
                         busy.finish(reads, READS_EACH);

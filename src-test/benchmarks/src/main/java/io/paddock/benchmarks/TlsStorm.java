@@ -1,9 +1,9 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Crowd;
 import io.paddock.benchmarks.load.Frames;
-import io.paddock.benchmarks.load.Regulars;
+import io.paddock.benchmarks.load.LatencyProbeClients;
 import io.paddock.benchmarks.load.Target;
+import io.paddock.benchmarks.load.TlsConnectBurst;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ final class TlsStorm implements Workload {
         Readings readings = new Readings();
         Encryption encryption = new Encryption(options.directory());
         Rounds.alternate(options.realServers(), options.rounds(), contender -> {
-            Crowd crowd;
+            TlsConnectBurst crowd;
             // One for each round: a server may go on calculating for clients that have left.
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 Target target = new Target(encryption.configure(server, contender), encryption.client());
@@ -54,16 +54,16 @@ final class TlsStorm implements Workload {
 
     private static void groups(Target target) throws IOException {
         for (int i = 0; i < GROUPS; i++) {
-            Crowd.come(target, GROUP).close();
+            TlsConnectBurst.come(target, GROUP).close();
         }
     }
 
-    private static Crowd storm(Contender contender, BenchedServer server, Target target, Readings readings)
+    private static TlsConnectBurst storm(Contender contender, BenchedServer server, Target target, Readings readings)
             throws IOException {
-        try (Regulars regulars = Regulars.of(target, REGULARS)) {
+        try (LatencyProbeClients regulars = LatencyProbeClients.of(target, REGULARS)) {
             long cpuBefore = server.cpuNanos();
             long start = System.nanoTime();
-            CompletableFuture<Crowd> coming = CompletableFuture.supplyAsync(() -> come(target));
+            CompletableFuture<TlsConnectBurst> coming = CompletableFuture.supplyAsync(() -> come(target));
             Histogram latencies = regulars.askUntil(coming::isDone, connection -> Frames.getData("/zookeeper"));
             double served = (double) (CLIENTS - coming.join().unserved());
             readings.add(contender, "served within a minute", served, null);
@@ -84,9 +84,9 @@ final class TlsStorm implements Workload {
         }
     }
 
-    private static Crowd come(Target target) {
+    private static TlsConnectBurst come(Target target) {
         try {
-            return Crowd.come(target, CLIENTS);
+            return TlsConnectBurst.come(target, CLIENTS);
         } catch (IOException e) {
             throw new CompletionException(e);
         }

@@ -12,10 +12,10 @@ final class TrafficEnsembles implements AutoCloseable {
     private static final long WARM_NANOS = 12_000_000_000L;
 
     /** The servers that the clients connect to. */
-    enum Entrance {
+    enum ClientPlacement {
         LEADER,
         FOLLOWER,
-        /** For a load of the first, and its {@link Neighbours}. */
+        /** For a load of the first, and its {@link BackgroundClients}. */
         FOLLOWER_THEN_LEADER,
         ALL
     }
@@ -31,7 +31,7 @@ final class TrafficEnsembles implements AutoCloseable {
         this.encrypted = encrypted;
     }
 
-    Servers through(Entrance entrance) {
+    Servers through(ClientPlacement entrance) {
         return new Servers() {
             @Override
             public List<Contender> contenders() {

@@ -1,7 +1,7 @@
 package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Frames;
-import io.paddock.benchmarks.load.Regulars;
+import io.paddock.benchmarks.load.LatencyProbeClients;
 import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,7 +61,7 @@ record Trial(Contender contender, Options options, int size, Readings readings) 
 
     /** Also notes what other clients of that server, with short sessions, notice of it. */
     void time(String what, BenchedServer server, Step step) throws IOException {
-        try (Regulars others = Regulars.of(Target.plain(server.port()), BYSTANDERS)) {
+        try (LatencyProbeClients others = LatencyProbeClients.of(Target.plain(server.port()), BYSTANDERS)) {
             AtomicBoolean done = new AtomicBoolean();
             byte[] read = Frames.exists("/", false);
             CompletableFuture<Histogram> waits =

@@ -1,6 +1,6 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.load.Audience;
+import io.paddock.benchmarks.load.FrameCountingClients;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
@@ -60,7 +60,7 @@ final class WatchScales {
     private static void herd(Trial trial) throws IOException {
         byte[] watch = Frames.exists(Paths.TOP, true);
         try (BenchedServer server = trial.startServer();
-                Audience herd = Audience.of(server.port(), trial.size());
+                FrameCountingClients herd = FrameCountingClients.of(server.port(), trial.size());
                 FrameSocket writer = FrameSocket.withSession(server.port())) {
             writer.ask(Frames.create(Paths.TOP, NO_DATA));
             herd.ask(watch);
@@ -83,7 +83,7 @@ final class WatchScales {
     /** One transaction deletes that many ephemerals, and a thousand clients are told of each. */
     private static void events(Trial trial) throws IOException {
         try (BenchedServer server = trial.startServer();
-                Audience watchers = Audience.of(server.port(), RECURSIVE_WATCHERS)) {
+                FrameCountingClients watchers = FrameCountingClients.of(server.port(), RECURSIVE_WATCHERS)) {
             Loader owner = Loader.connect(server.port(), 1);
             owner.finish(
                     Work.counted(trial.size(), i -> Frames.createEphemeral("/instance-of-some-service-of-ours-" + i)),
@@ -125,7 +125,7 @@ final class WatchScales {
             server.property("zookeeper.watchManagerName", "org.apache.zookeeper.server.watch.WatchManagerOptimized")
                     .start();
             Scales.create(server, paths, NO_DATA);
-            try (Audience fleet = Audience.of(server.port(), trial.size() / LISTED_PATHS)) {
+            try (FrameCountingClients fleet = FrameCountingClients.of(server.port(), trial.size() / LISTED_PATHS)) {
                 long heapBefore = server.liveHeapBytes();
                 trial.time("set", server, () -> {
                     for (int first = 0; first < LISTED_PATHS; first += PATHS_OF_A_REQUEST) {
@@ -146,7 +146,7 @@ final class WatchScales {
     private static void missed(Trial trial) throws IOException {
         Paths paths = LargeData.paths(MISSED_CHANGES);
         try (BenchedServer server = trial.startServer();
-                Audience fleet = Audience.of(server.port(), trial.size())) {
+                FrameCountingClients fleet = FrameCountingClients.of(server.port(), trial.size())) {
             Scales.create(server, paths, NO_DATA);
             trial.time("set", server, () -> fleet.ask(Frames.watchBelowAgain(paths.folder(paths.folders()))));
         }

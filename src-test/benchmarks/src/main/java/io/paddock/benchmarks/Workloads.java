@@ -28,7 +28,10 @@ final class Workloads {
                         Applications.on(servers.withoutFloors(), ""),
                         ofOneServer(servers, encrypted, audited),
                         Applications.on(
-                                ensembles.through(TrafficEnsembles.Entrance.ALL).withoutFloors(), "three-all-"),
+                                ensembles
+                                        .through(TrafficEnsembles.ClientPlacement.ALL)
+                                        .withoutFloors(),
+                                "three-all-"),
                         ofThreeServers(ensembles, encryptedEnsembles),
                         Outages.all(),
                         Scales.all())
@@ -37,12 +40,12 @@ final class Workloads {
     }
 
     private static List<Workload> ofThreeServers(TrafficEnsembles ensembles, TrafficEnsembles encrypted) {
-        Servers tlsLeader = encrypted.through(TrafficEnsembles.Entrance.LEADER);
-        Servers leader = ensembles.through(TrafficEnsembles.Entrance.LEADER);
-        Servers follower = ensembles.through(TrafficEnsembles.Entrance.FOLLOWER);
-        Servers all = ensembles.through(TrafficEnsembles.Entrance.ALL);
+        Servers tlsLeader = encrypted.through(TrafficEnsembles.ClientPlacement.LEADER);
+        Servers leader = ensembles.through(TrafficEnsembles.ClientPlacement.LEADER);
+        Servers follower = ensembles.through(TrafficEnsembles.ClientPlacement.FOLLOWER);
+        Servers all = ensembles.through(TrafficEnsembles.ClientPlacement.ALL);
         Servers apart = ensembles
-                .through(TrafficEnsembles.Entrance.FOLLOWER_THEN_LEADER)
+                .through(TrafficEnsembles.ClientPlacement.FOLLOWER_THEN_LEADER)
                 .withoutFloors();
         Traffic.Load loneWriter = Loads.closedLoop(Requests::setData, 1, 1);
         Aims threefold = new Aims(Aim.ratioAtLeast(3), null, null);
@@ -103,22 +106,22 @@ final class Workloads {
                         "three-follower-back-beside-writes",
                         Loads.besideWrites(Loads.returns()),
                         NONE),
-                new Traffic(apart, "three-beside-watchers", Neighbours.besideWatchers(loneWriter), NONE),
+                new Traffic(apart, "three-beside-watchers", BackgroundClients.besideWatchers(loneWriter), NONE),
                 new Traffic(leader.withoutFloors(), "three-leader-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
                 new Traffic(leader, "three-leader-set1KB", () -> Requests.setData(1024), 50, 16, NONE),
-                new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
+                new Traffic(all, "three-all-set100KB", LargeValueLoads::setData, LargeValueLoads.CONNECTIONS, 1, NONE),
                 new Traffic(
                         follower.withoutFloors(),
-                        "three-follower-list5K-" + LongData.CONNECTIONS + "x1",
-                        LongLists.reads(),
+                        "three-follower-list5K-" + LargeValueLoads.CONNECTIONS + "x1",
+                        ChildListLoads.reads(),
                         NONE),
-                new Traffic(apart, "three-beside-lister", Neighbours.besideLister(loneWriter), NONE),
+                new Traffic(apart, "three-beside-lister", BackgroundClients.besideLister(loneWriter), NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
                 new FirstSeconds(leader.withoutFloors()),
-                new FollowerReturn(),
+                new FollowerRejoin(),
                 new QuietEnsemble());
     }
 
@@ -174,7 +177,7 @@ final class Workloads {
                 new Traffic(
                         servers.withoutFloors(),
                         "beside-watchers",
-                        Neighbours.besideWatchers(Loads.closedLoop(Requests::setData, 1, 1)),
+                        BackgroundClients.besideWatchers(Loads.closedLoop(Requests::setData, 1, 1)),
                         NONE),
                 new Traffic(servers.withoutFloors(), "acl-create", Acls::createsWithPasswords, 50, 16, NONE),
                 new Traffic(servers.withoutFloors(), "ephemerals-of-prefix", Registrations.lists(), NONE),
@@ -189,15 +192,29 @@ final class Workloads {
                         16,
                         new Aims(Aim.ratioAtLeast(4), null, null)),
                 new Traffic(servers, "set1KB", () -> Requests.setData(1024), 50, 1, NONE),
-                new Traffic(servers.withoutFloors(), "get100KB-" + LongData.CONNECTIONS + "x1", LongData.reads(), NONE),
-                new Traffic(servers.withoutFloors(), "list5K-" + LongData.CONNECTIONS + "x1", LongLists.reads(), NONE),
-                new Traffic(servers.withoutFloors(), "list1K-of-300", LongLists.rounds(), NONE),
-                new Traffic(servers.withoutFloors(), "shared-lists-1x100", LongLists.betweenWrites(), NONE),
-                new Traffic(servers.withoutFloors(), "shared-set100KB", LongData::setDataAndShortReads, 1, 100, NONE),
+                new Traffic(
+                        servers.withoutFloors(),
+                        "get100KB-" + LargeValueLoads.CONNECTIONS + "x1",
+                        LargeValueLoads.reads(),
+                        NONE),
+                new Traffic(
+                        servers.withoutFloors(),
+                        "list5K-" + LargeValueLoads.CONNECTIONS + "x1",
+                        ChildListLoads.reads(),
+                        NONE),
+                new Traffic(servers.withoutFloors(), "list1K-of-300", ChildListLoads.rounds(), NONE),
+                new Traffic(servers.withoutFloors(), "shared-lists-1x100", ChildListLoads.betweenWrites(), NONE),
+                new Traffic(
+                        servers.withoutFloors(),
+                        "shared-set100KB",
+                        LargeValueLoads::setDataAndShortReads,
+                        1,
+                        100,
+                        NONE),
                 new Traffic(servers.withoutFloors(), "shared-logins", Requests::loginsAndWrites, 1, 32, NONE),
                 new Traffic(servers.withoutFloors(), "chunked-import", ChunkedImport::run, NONE),
-                new Traffic(servers.withoutFloors(), "set100KB", LongData::setData, 1, 1, NONE),
-                new Traffic(servers, "set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
+                new Traffic(servers.withoutFloors(), "set100KB", LargeValueLoads::setData, 1, 1, NONE),
+                new Traffic(servers, "set100KB", LargeValueLoads::setData, LargeValueLoads.CONNECTIONS, 1, NONE),
                 new Traffic(servers, "create", Requests::create, 50, 16, NONE).growingTheTree(),
                 new Traffic(
                         encrypted,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.Ping;
 import io.paddock.server.zab.InSync;
-import io.paddock.server.zab.learner.HeardSessions;
+import io.paddock.server.zab.learner.ActiveSessions;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -17,7 +17,7 @@ class HoldDeadlineScenarioTest {
     /** A tick of the replica, and an iteration of the event loop. */
     private static final long CLOSING_MS = 50;
 
-    /** The limit in {@link HeardSessions}. */
+    /** The limit in {@link ActiveSessions}. */
     private static final int SESSIONS_PER_REPORT = 170_000;
 
     private Stage stage;
@@ -87,7 +87,7 @@ class HoldDeadlineScenarioTest {
         stage.pass(TIMEOUT_MS / 2);
         SimPeer follower = stage.peer(1);
         follower.deliver(() -> {
-            HeardSessions heard = ((InSync) follower.replicaRole()).heard();
+            ActiveSessions heard = ((InSync) follower.replicaRole()).heard();
             LongStream.rangeClosed(1, SESSIONS_PER_REPORT).forEach(id -> heard.heard(id, TIMEOUT_MS));
             follower.process().touch(client.id());
         });

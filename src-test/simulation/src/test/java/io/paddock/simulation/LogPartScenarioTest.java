@@ -154,7 +154,9 @@ class LogPartScenarioTest {
             create(MISSED / 2);
             long parts = leader.process().sentParts();
             learner.storage().hangUntil(0);
-            stage.await("the learner makes progress", () -> learner.serves() || leader.process().sentParts() > parts);
+            stage.await(
+                    "the learner makes progress",
+                    () -> learner.serves() || leader.process().sentParts() > parts);
         }
         assertThat(learner.serves()).isTrue();
     }

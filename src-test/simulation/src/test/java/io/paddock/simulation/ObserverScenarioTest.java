@@ -162,7 +162,9 @@ class ObserverScenarioTest {
         long master = masterOf(4);
         EnsembleRole before = stage.peer(4).replicaRole();
         network().cut(leader.sid(), master);
-        stage.await("the observer master leaves its leader", () -> !stage.peer(master).serves());
+        stage.await(
+                "the observer master leaves its leader",
+                () -> !stage.peer(master).serves());
         stage.pass(20);
         assertThat(stage.peer(4).replicaRole()).isNotSameAs(before);
 

@@ -22,7 +22,7 @@ final class RandomRun {
     private final FinalChecks checks;
 
     // Each is null in a run without such faults.
-    private MemberShuffle shuffle;
+    private RandomReconfigs shuffle;
     private Rollout rollout;
     private SpaceFaults space;
     private MaintenanceFaults maintenance;
@@ -52,7 +52,8 @@ final class RandomRun {
         faults.start();
         startClients();
         if (reconfigures) {
-            shuffle = new MemberShuffle(world, luck.fork(), luck.between(300, profile == Profile.FULL ? 6_000 : 2_000));
+            shuffle =
+                    new RandomReconfigs(world, luck.fork(), luck.between(300, profile == Profile.FULL ? 6_000 : 2_000));
             shuffle.start();
         } else if (editsFiles) {
             rollout = new Rollout(simulation, luck.fork());

@@ -32,7 +32,7 @@ final class Scenarios {
             DiskStallScenarioTest.class,
             FencingScenarioTest.class,
             WaitingScenarioTest.class,
-            LongLineScenarioTest.class,
+            HighLatencyScenarioTest.class,
             MembersScenarioTest.class,
             ObserverScenarioTest.class,
             TransferScenarioTest.class,

@@ -21,7 +21,7 @@ import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.HoldResult;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.stream.Applied;
-import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.runtime.threads.TreeReadWriteLock;
 import io.paddock.server.serving.ServingPeriod;
 import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.session.Admission;
@@ -71,7 +71,8 @@ final class SimClientPort implements ServingPeriods.Host {
         for (int i = 0; i < budgets.loops(); i++) {
             loops.add(new SimEventLoop(i, this, peer, world, luck.fork()));
         }
-        periods = new ServingPeriods(peer.servingOptions(), new TreeGate(), loops.size(), this, peer.localMs());
+        periods =
+                new ServingPeriods(peer.servingOptions(), new TreeReadWriteLock(), loops.size(), this, peer.localMs());
         maintenance = new SimMaintenance(peer, world.workload(), loops);
     }
 

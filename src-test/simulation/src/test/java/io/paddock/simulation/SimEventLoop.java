@@ -15,7 +15,7 @@ import io.paddock.server.session.GradualClose;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.ClientLink;
 import io.paddock.server.session.connection.Connection;
-import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.SaslStepResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -487,7 +487,7 @@ final class SimEventLoop {
         }
 
         @Override
-        public LoginStep login(byte[] token, List<AuthId> identities) {
+        public SaslStepResult login(byte[] token, List<AuthId> identities) {
             throw new UnsupportedOperationException("simulated clients do not use SASL");
         }
 

@@ -34,7 +34,7 @@ final class SimPeer implements Party {
     private final SimWorld world;
     private final Luck luck;
     private final SimStorage storage;
-    private final LongReaders longReaders;
+    private final ContendedTreeLock longReaders;
     private long waitingBytesMax = Long.MAX_VALUE;
     private final SimClock clock;
     private final GhostLog ghosts;
@@ -76,7 +76,7 @@ final class SimPeer implements Party {
         this.ensemble = world.ensemble().peer(sid) != null ? world.ensemble() : Members.joining(world.ensemble(), sid);
         this.proposed = ensemble;
         this.servingOptions = new ServingOptions(true, false, world.zabOptions().tickMs());
-        this.longReaders = new LongReaders(this, world.agenda());
+        this.longReaders = new ContendedTreeLock(this, world.agenda());
         this.storage = new SimStorage(this, world, luck.fork());
         this.clock = new SimClock(world.agenda(), luck.between(0, 1_000_000));
     }
@@ -253,7 +253,7 @@ final class SimPeer implements Party {
         return ghosts.label();
     }
 
-    LongReaders longReaders() {
+    ContendedTreeLock longReaders() {
         return longReaders;
     }
 

@@ -46,7 +46,7 @@ import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
@@ -489,7 +489,7 @@ final class SimProcess implements PeerWorld {
 
     /** One in four is taken to be too long. No luck is drawn, which would shift all that a seed means. */
     @Override
-    public void sendLackOrSnapshot(long link, Lack lack, long ofLabel) {
+    public void sendLackOrSnapshot(long link, MissingTxnRange lack, long ofLabel) {
         LogDiff diff = lack.count() % 4 == 0 ? null : storage.diff(link, lack);
         if (diff == null) {
             sendSnapshot(link, ofLabel);
@@ -510,7 +510,7 @@ final class SimProcess implements PeerWorld {
     }
 
     @Override
-    public void sendLogPart(long link, Lack lack, long heapBytes, boolean established) {
+    public void sendLogPart(long link, MissingTxnRange lack, long heapBytes, boolean established) {
         LogPart part = storage.part(link, lack, heapBytes);
         if (part == null) {
             return;

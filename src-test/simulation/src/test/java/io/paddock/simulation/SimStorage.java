@@ -29,7 +29,7 @@ import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.WriteResults;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -301,7 +301,7 @@ final class SimStorage {
     }
 
     /** Null if it is too long, or the log does not have all of it. */
-    LogDiff diff(long link, Lack lack) {
+    LogDiff diff(long link, MissingTxnRange lack) {
         LogDiff.Limits limits = new LogDiff.Limits(DIFF_BYTES_MAX, Long.MAX_VALUE, Long.MAX_VALUE);
         try {
             return catchUps.tryFindDiff(link, lack, limits, () -> true);
@@ -311,7 +311,7 @@ final class SimStorage {
     }
 
     /** Null if the rest is one part at most, or the log does not have it. */
-    LogPart part(long link, Lack lack, long heapBytes) {
+    LogPart part(long link, MissingTxnRange lack, long heapBytes) {
         LogDiff.Limits limits = new LogDiff.Limits(Long.MAX_VALUE, Math.min(heapBytes, partBytes), Long.MAX_VALUE);
         try {
             return catchUps.tryFindPart(link, lack, limits, () -> true);

@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
  *
  * @param shape the line's syntax: angle brackets mark placeholders, and bars separate alternatives
  */
-record Sentence(String shape, Pattern pattern, BiConsumer<OneServer, Words> meaning) {
+record Sentence(String shape, Pattern pattern, BiConsumer<OneServer, LineArguments> meaning) {
 
     /** The values of a line's placeholders and alternatives, numbered from 1. */
-    record Words(Matcher line) {
+    record LineArguments(Matcher line) {
         String text(int index) {
             return line.group(index);
         }
@@ -105,7 +105,7 @@ record Sentence(String shape, Pattern pattern, BiConsumer<OneServer, Words> mean
         return new Create(OpCode.CREATE, Path.of(path), new byte[0], Acl.OPEN, mode);
     }
 
-    private static Sentence of(String shape, BiConsumer<OneServer, Words> meaning) {
+    private static Sentence of(String shape, BiConsumer<OneServer, LineArguments> meaning) {
         return new Sentence(shape, pattern(shape), meaning);
     }
 

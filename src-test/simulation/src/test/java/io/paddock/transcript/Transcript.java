@@ -123,7 +123,7 @@ record Transcript(Path file, List<String> lines) {
         for (Sentence sentence : Sentence.ALL) {
             Matcher matcher = sentence.pattern().matcher(line);
             if (matcher.matches()) {
-                sentence.meaning().accept(server, new Sentence.Words(matcher));
+                sentence.meaning().accept(server, new Sentence.LineArguments(matcher));
                 return;
             }
         }
@@ -133,8 +133,7 @@ record Transcript(Path file, List<String> lines) {
     private IllegalStateException unknown(int index, List<String> shapes) {
         return wrong(
                 index,
-                "'" + lines.get(index) + "' is not valid here. Expected one of:\n  "
-                        + String.join("\n  ", shapes));
+                "'" + lines.get(index) + "' is not valid here. Expected one of:\n  " + String.join("\n  ", shapes));
     }
 
     private IllegalStateException wrong(int index, String why) {

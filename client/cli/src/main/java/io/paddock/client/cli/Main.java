@@ -15,7 +15,7 @@ import io.paddock.client.cli.shell.Shell;
 import io.paddock.client.cli.terminal.Cancellation;
 import io.paddock.client.cli.terminal.LateScreen;
 import io.paddock.client.cli.terminal.TerminalConsole;
-import io.paddock.common.NameMemory;
+import io.paddock.common.DnsCacheTtl;
 import io.paddock.common.TextFile;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -94,7 +94,7 @@ public final class Main {
 
     private static void prepareProcess(StartOptions options) {
         if (options.command().isEmpty()) {
-            NameMemory.shorten(); // One command is over before a name can move, and this costs a seventh of its time.
+            DnsCacheTtl.shorten(); // One command is over before a name can move, and this costs a seventh of its time.
         }
         // For one connection the sockets of Java are as good, and there sooner.
         if (System.getProperty(NO_NATIVE_SOCKETS) == null) {

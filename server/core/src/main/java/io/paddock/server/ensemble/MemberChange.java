@@ -81,8 +81,7 @@ public final class MemberChange {
                         entry),
                 entry.substring(equals + 1).strip());
         if (peer.client() == null && peer.secureClient() == null) {
-            throw new IllegalArgumentException(
-                    "\"" + entry + "\" has no client port: ;<port> is missing");
+            throw new IllegalArgumentException("\"" + entry + "\" has no client port: ;<port> is missing");
         }
         return peer;
     }

@@ -26,13 +26,13 @@ final class ChildPages {
 
     private final TreeView tree;
     private final ChildCursor cursor;
-    private final Listings cache;
+    private final ChildListCache cache;
     private final int namesBytesMax;
 
     /** By the hash of a cursor: the child before the cursor's group. {@link ChildCursor#seek} checks a hint before it uses it. */
     private final int[] hints = new int[HINTS];
 
-    ChildPages(TreeView tree, Listings cache, int frameBytesMax) {
+    ChildPages(TreeView tree, ChildListCache cache, int frameBytesMax) {
         this.tree = tree;
         this.cursor = tree.newChildCursor();
         this.cache = cache;
@@ -78,7 +78,7 @@ final class ChildPages {
                 count++;
             }
             if (offset < children.length) {
-                if (children.length >= Listings.CHILDREN_MIN) {
+                if (children.length >= ChildListCache.CHILDREN_MIN) {
                     cache.putGroup(parent, czxid, group);
                 }
                 break;

@@ -40,7 +40,7 @@ final class KeeperReads {
     private static final byte[] API_VERSION = {'2'};
 
     private final TreeView tree;
-    private final Listings listings;
+    private final ChildListCache listings;
     private final AclRules acls;
     private final KeeperOptions options;
     private final int listBytesMax;
@@ -50,7 +50,7 @@ final class KeeperReads {
     private long visits;
 
     /** @param listBytesMax bounds a list with stats, data or descendants */
-    KeeperReads(TreeView tree, Listings listings, AclRules acls, KeeperOptions options, int listBytesMax) {
+    KeeperReads(TreeView tree, ChildListCache listings, AclRules acls, KeeperOptions options, int listBytesMax) {
         this.listings = listings;
         this.tree = tree;
         this.acls = acls;

@@ -67,7 +67,7 @@ public final class NodeReads {
     private final KeeperOptions keeperOptions;
     private final int frameBytesMax;
     private final int multiReadBytesMax;
-    private final Listings listings;
+    private final ChildListCache listings;
     private final ChildPages pages;
     private final KeeperReads keeper;
 
@@ -101,12 +101,12 @@ public final class NodeReads {
         this.keeperOptions = keeperOptions;
         this.frameBytesMax = frameBytesMax;
         this.multiReadBytesMax = multiReadBytesMax;
-        this.listings = new Listings(tree, listingCacheBytes);
+        this.listings = new ChildListCache(tree, listingCacheBytes);
         this.pages = new ChildPages(tree, listings, frameBytesMax);
         this.keeper = new KeeperReads(tree, listings, acls, keeperOptions, multiReadBytesMax);
     }
 
-    /** Returns true for the reads that can be served from an image. Plain lists need none, because {@link Listings} captures them. */
+    /** Returns true for the reads that can be served from an image. Plain lists need none, because {@link ChildListCache} captures them. */
     public static boolean fitsImage(ClientRequest request) {
         return request instanceof MultiRead
                 || request instanceof ListRecursive

@@ -22,10 +22,10 @@ import io.paddock.server.session.connection.ClientLink;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
 import io.paddock.server.session.connection.LimitListener;
-import io.paddock.server.session.connection.LoginStep;
 import io.paddock.server.session.connection.Outbox;
 import io.paddock.server.session.connection.Replies;
 import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.SaslStepResult;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.notify.ClientStateLimit;
 import io.paddock.server.session.notify.WatchDelivery;
@@ -243,7 +243,7 @@ public final class SessionShard {
     }
 
     /** A SASL step has finished on another thread. Call {@link #endOfBurst} afterwards. */
-    public void onSaslResult(Connection connection, LoginStep result) {
+    public void onSaslResult(Connection connection, SaslStepResult result) {
         if (connection.phase() == Connection.Phase.AUTHENTICATING) {
             decoder.onSaslResult(connection, result);
             decodeHeldFrames(connection);

@@ -7,8 +7,8 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.leader.SessionReports;
-import io.paddock.server.zab.learner.EpochAhead;
-import io.paddock.server.zab.learner.HeardSessions;
+import io.paddock.server.zab.learner.ActiveSessions;
+import io.paddock.server.zab.learner.LearnerEpochRollover;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.EnsembleEffects;
@@ -33,13 +33,13 @@ final class FollowedLeader {
     private final long link;
     private long epoch;
     /** Null while there is none. */
-    private EpochAhead ahead;
+    private LearnerEpochRollover ahead;
     /** LEADERINFO of the one behind that, which came before our disk was ready for it; else null. */
     private QuorumPacket later;
 
     private final LeaderInfo info;
     private final LeaderSilence silence;
-    private final HeardSessions heard = new HeardSessions();
+    private final ActiveSessions heard = new ActiveSessions();
     private final SessionReports reports = new SessionReports();
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
     /** As of the last PING, so that a pause of this server does not count. */
@@ -110,7 +110,7 @@ final class FollowedLeader {
         return silence;
     }
 
-    HeardSessions heard() {
+    ActiveSessions heard() {
         return heard;
     }
 
@@ -160,11 +160,11 @@ final class FollowedLeader {
             epoch = said; // It has begun, with all that we were told so far: there is nothing to promise.
             history.persistEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, effects);
         } else if (ahead == null && master.leads() && isOurs() && packet.type() == PacketType.LEADER_INFO) {
-            ahead = new EpochAhead(history, link, packet, effects);
+            ahead = new LearnerEpochRollover(history, link, packet, effects);
         } else if (ahead == null) {
             throw ProtocolViolation.unexpected(packet, "for a server in sync");
         } else if (ahead.isSaid() && later == null) {
-            EpochAhead.checkOffer(packet, ahead.epoch());
+            LearnerEpochRollover.checkOffer(packet, ahead.epoch());
             later = packet;
         } else {
             ahead.onPacket(packet, effects);
@@ -182,7 +182,7 @@ final class FollowedLeader {
     private void tryGoOn(EnsembleEffects effects) {
         if (ahead.hasBegun()) {
             epoch = ahead.epoch();
-            ahead = later == null ? null : new EpochAhead(history, link, later, effects);
+            ahead = later == null ? null : new LearnerEpochRollover(history, link, later, effects);
             later = null;
         }
     }

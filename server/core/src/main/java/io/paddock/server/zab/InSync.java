@@ -2,7 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.server.space.Capacity;
 import io.paddock.server.zab.leader.ReportConfirmation;
-import io.paddock.server.zab.learner.HeardSessions;
+import io.paddock.server.zab.learner.ActiveSessions;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.EnsembleEffects;
@@ -26,7 +26,7 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     }
 
     /** What the leader is told of sessions. */
-    default HeardSessions heard() {
+    default ActiveSessions heard() {
         return leader().heard();
     }
 

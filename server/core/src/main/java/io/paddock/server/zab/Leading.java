@@ -6,7 +6,6 @@ import io.paddock.server.space.Capacity;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
-import io.paddock.server.zab.leader.Agreement;
 import io.paddock.server.zab.leader.Broadcast;
 import io.paddock.server.zab.leader.CatchUpThrottle;
 import io.paddock.server.zab.leader.EnforcedCapacity;
@@ -15,6 +14,7 @@ import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.Promises;
+import io.paddock.server.zab.leader.ProposalQuorums;
 import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.leader.Resignation;
 import io.paddock.server.zab.leader.StepDownChecks;
@@ -77,7 +77,7 @@ public final class Leading implements EnsembleRole {
     }
 
     private Leading(Self self, long epoch, long lastZxid, Learners learners, long nowMs) {
-        Agreement agreement = new Agreement(self, learners);
+        ProposalQuorums agreement = new ProposalQuorums(self, learners);
         this.self = self;
         this.history = self.history();
         this.learners = learners;

@@ -27,7 +27,7 @@ class ChildPagesTest {
     private record Child(long czxid, String name) {}
 
     private final Tree tree = Tree.empty(1);
-    private final Listings cache = new Listings(tree, 128 << 10);
+    private final ChildListCache cache = new ChildListCache(tree, 128 << 10);
     private final ChildPages pages = new ChildPages(tree, cache, FRAME_BYTES);
 
     @Test

@@ -33,7 +33,7 @@ class ReplicaDriverTest {
 
     private final ArrayDeque<ReplicaInput> inputs = new ArrayDeque<>();
     private final List<String> calls = new ArrayList<>();
-    private final Surroundings surroundings = new Surroundings();
+    private final FakeReplicaHost surroundings = new FakeReplicaHost();
     private final ReplicaDriver driver =
             new ReplicaDriver(TICK_TIME_MS, TICK_INTERVAL_MS, surroundings, surroundings, surroundings);
     private final ClientConnection connection = new ClientConnection() {};
@@ -238,7 +238,7 @@ class ReplicaDriverTest {
         return tree.find(Path.of("/n" + number)) != Tree.NONE;
     }
 
-    private final class Surroundings implements TreeLock, ReplicaDriver.Host, StepListener {
+    private final class FakeReplicaHost implements TreeLock, ReplicaDriver.Host, StepListener {
         @Override
         public void lockExclusive() {
             calls.add("lock");

@@ -21,7 +21,7 @@ import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.session.connection.Connection;
-import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.SaslStepResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +53,8 @@ final class Client extends MemoryLink {
     private final ArrayDeque<ConnectResponse> responses = new ArrayDeque<>();
     private final WireOutput buffered = new WireOutput();
     /** What comes of a step of a login by SASL; by default this server has none. */
-    BiFunction<byte[], List<AuthId>, LoginStep> logins = (token, who) -> new LoginStep(ErrorCode.OK, null, who);
+    BiFunction<byte[], List<AuthId>, SaslStepResult> logins =
+            (token, who) -> new SaslStepResult(ErrorCode.OK, null, who);
 
     Connection connection;
     byte[] lastSentFrom;
@@ -126,7 +127,7 @@ final class Client extends MemoryLink {
     }
 
     @Override
-    public LoginStep login(byte[] token, List<AuthId> identities) {
+    public SaslStepResult login(byte[] token, List<AuthId> identities) {
         return logins.apply(token, identities);
     }
 

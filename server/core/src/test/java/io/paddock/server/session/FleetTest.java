@@ -6,7 +6,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.server.flow.WorkBudget;
-import io.paddock.server.session.notify.Departures;
+import io.paddock.server.session.notify.DeferredWatchRemoval;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,7 +77,7 @@ class FleetTest {
 
         fleet.forEach(Client::disconnect);
         bench.shard.onDeadline();
-        assertThat(bench.shard.watchCount()).isGreaterThan(CLIENTS * PATHS - 2 * Departures.PORTION_PATHS);
+        assertThat(bench.shard.watchCount()).isGreaterThan(CLIENTS * PATHS - 2 * DeferredWatchRemoval.PORTION_PATHS);
         other.send(Client.create("/missing7"));
         bench.settle();
         finish();
@@ -89,7 +89,7 @@ class FleetTest {
 
     @Test
     void clientsThatComeAndGoDoNotFillTheTable() {
-        int atOnce = 3 * Departures.PORTION_PATHS / PATHS;
+        int atOnce = 3 * DeferredWatchRemoval.PORTION_PATHS / PATHS;
         for (int first = 0; first + atOnce <= CLIENTS; first += atOnce) {
             List<Client> some = fleet.subList(first, first + atOnce);
             some.forEach(each -> each.ok(ALL));

@@ -17,7 +17,7 @@ import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.server.flow.WorkBudget;
 import io.paddock.server.replica.Submission;
-import io.paddock.server.session.notify.Departures;
+import io.paddock.server.session.notify.DeferredWatchRemoval;
 import io.paddock.server.session.notify.WatchDelivery;
 import io.paddock.server.session.pipeline.StreamCursor;
 import java.util.ArrayList;
@@ -207,7 +207,7 @@ class LongBurstsTest {
     @Test
     void nobodyIsCutOffForTheEventsOfThoseThatAreGone() {
         for (Client watcher : watchers) {
-            for (int i = 0; i < Departures.FEW_PATHS; i++) {
+            for (int i = 0; i < DeferredWatchRemoval.FEW_PATHS; i++) {
                 watcher.ok(new AddWatch(Path.of("/other" + i), AddWatchMode.PERSISTENT));
             }
         }

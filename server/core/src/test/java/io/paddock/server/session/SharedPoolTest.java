@@ -73,7 +73,9 @@ class SharedPoolTest {
         assertThat(spare.available()).isEqualTo(10 * replyBytes + 1);
 
         bench.outbound.useSpare();
-        assertThat(readsPassed(second)).as("while much output is queued for slow clients").isEqualTo(own);
+        assertThat(readsPassed(second))
+                .as("while much output is queued for slow clients")
+                .isEqualTo(own);
     }
 
     private Client readerOfNewLoop() {

@@ -6,7 +6,7 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class Recorder implements EnsembleEffects, ClientSide {
     }
 
     @Override
-    public void sendLackOrSnapshot(long link, Lack lack, long label) {
+    public void sendLackOrSnapshot(long link, MissingTxnRange lack, long label) {
         add(link + " LOG from " + hex(lack.logged().get(0).first()) + " or SNAP " + hex(label));
     }
 

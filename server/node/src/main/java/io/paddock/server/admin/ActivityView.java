@@ -38,21 +38,21 @@ public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals)
      * @param type null for an unknown request type
      * @param path null if the request has no path
      */
-    public record Asked(InetSocketAddress client, long session, OpCode type, Path path) {}
+    public record RequestSummary(InetSocketAddress client, long session, OpCode type, Path path) {}
 
     /**
      * A sampled request.
      *
      * @param perSecond the load that this sample represents, in units of the measure
      */
-    public record Sample(Measure measure, double perSecond, Asked asked) {}
+    public record Sample(Measure measure, double perSecond, RequestSummary asked) {}
 
     /**
      * A slow request.
      *
      * @param answeredMs the wall-clock time of the response
      */
-    public record Slow(Asked asked, int bytes, long ms, long answeredMs) {
+    public record Slow(RequestSummary asked, int bytes, long ms, long answeredMs) {
 
         /** For the log; control characters in a path would forge lines. */
         @Override

@@ -75,6 +75,6 @@ final class Listing<K, V> implements Iterator<String>, AutoCloseable {
     @Override
     public void close() {
         ended = true;
-        LentMap.giveBack(lent);
+        BudgetedMap.giveBack(lent);
     }
 }

@@ -46,7 +46,7 @@ public interface ServerView {
     int pendingRevalidations();
 
     /** Acts on a session, if the session has a connection to this server. */
-    void order(long session, SessionOrder order);
+    void order(long session, SessionAction order);
 
     /** Returns the paths of the ephemeral znodes of each session that has any. */
     Map<Long, ? extends Collection<String>> ephemerals();
@@ -55,7 +55,7 @@ public interface ServerView {
 
     /**
      * Returns the watched paths of each session, in the order to show. ZooKeeper's {@code wch*} commands leave out child
-     * watches, and so does this method. The result may be a {@link LentMap}.
+     * watches, and so does this method. The result may be a {@link BudgetedMap}.
      *
      * @throws ReportTooLong if there are too many watches
      */
@@ -68,7 +68,7 @@ public interface ServerView {
     WatchTotals watchTotals();
 
     /** Returns what these sessions own, with at most {@code pathsMax} paths of each kind for each session. */
-    Map<Long, Holdings> holdings(List<Long> sessions, int pathsMax);
+    Map<Long, SessionResources> holdings(List<Long> sessions, int pathsMax);
 
     /** Returns the session journal and the clients' load. Never waits. */
     SessionSource sessionSource();
@@ -114,7 +114,7 @@ public interface ServerView {
             long lastZxid, int connections, long outstanding, long nodes, int clientPort, int secureClientPort) {}
 
     /** What an operator may do to a session. */
-    enum SessionOrder {
+    enum SessionAction {
         /** Closes the session as its client would, which deletes its ephemeral znodes. */
         END_SESSION,
         /** The client may reconnect. */
@@ -126,7 +126,7 @@ public interface ServerView {
     record WatchTotals(int connections, int paths, long watches) {}
 
     /** A session's ephemeral znodes, and its watches on this server. */
-    record Holdings(int ephemeralCount, List<String> ephemerals, int watchCount, List<String> watches) {}
+    record SessionResources(int ephemeralCount, List<String> ephemerals, int watchCount, List<String> watches) {}
 
     /** The figures of a remainder leave out a part that has its own entry. */
     record SubtreeView(String path, long bytes, int znodes, boolean isRemainder) {

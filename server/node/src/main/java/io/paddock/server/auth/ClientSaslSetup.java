@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClientSaslSetup {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClientLogins.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ClientSaslService.class);
     private static final String PROTOCOL = "zookeeper";
     private static final String DIGEST_REALM = "zk-sasl-md5";
     private static final String SUPER_USER = "super";

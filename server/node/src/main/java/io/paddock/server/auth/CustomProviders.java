@@ -35,7 +35,7 @@ public final class CustomProviders {
 
     private CustomProviders() {}
 
-    /** Starts the configured providers. Throws {@link UnusableLogin} if one is unusable, and then leaves none running. */
+    /** Starts the configured providers. Throws {@link AuthSetupFailure} if one is unusable, and then leaves none running. */
     public static CustomProviders start(AccessConfig config) {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         ClassLoader loader = context == null ? AuthProvider.class.getClassLoader() : context;
@@ -45,7 +45,7 @@ public final class CustomProviders {
                 .map(check -> "Cannot use " + check.setting() + ": " + check.problem())
                 .toList();
         if (!refusals.isEmpty()) {
-            throw new UnusableLogin(String.join("\n", refusals), null);
+            throw new AuthSetupFailure(String.join("\n", refusals), null);
         }
         CustomProviders providers = new CustomProviders();
         for (ProviderCheck check : checks) {
@@ -76,7 +76,7 @@ public final class CustomProviders {
             }
             stop();
             String cause = e.getCause() == null ? "" : ", caused by " + e.getCause();
-            throw new UnusableLogin("Cannot start " + check.setting() + ": " + e + cause, e);
+            throw new AuthSetupFailure("Cannot start " + check.setting() + ": " + e + cause, e);
         }
     }
 

@@ -19,10 +19,10 @@ import javax.security.sasl.SaslServer;
 public final class SaslExchange {
 
     private final JaasLogin login;
-    private final Answers answers;
+    private final SaslCallbacks answers;
     private final SaslServer mechanism;
 
-    private SaslExchange(JaasLogin login, Answers answers, SaslServer mechanism) throws SaslException {
+    private SaslExchange(JaasLogin login, SaslCallbacks answers, SaslServer mechanism) throws SaslException {
         if (mechanism == null) {
             throw new SaslException(
                     "This Java has no SASL mechanism " + (login.isKerberos() ? "GSSAPI" : "DIGEST-MD5"));
@@ -35,7 +35,7 @@ public final class SaslExchange {
     static SaslExchange digest(
             JaasLogin login, String protocol, String realm, Map<String, String> users, UnaryOperator<String> names)
             throws SaslException {
-        Answers answers = new Answers(users, names);
+        SaslCallbacks answers = new SaslCallbacks(users, names);
         return new SaslExchange(login, answers, Sasl.createSaslServer("DIGEST-MD5", protocol, realm, null, answers));
     }
 
@@ -49,7 +49,7 @@ public final class SaslExchange {
         }
         String service = principal.substring(0, slash);
         String host = principal.substring(slash + 1, at);
-        Answers answers = new Answers(Map.of(), names);
+        SaslCallbacks answers = new SaslCallbacks(Map.of(), names);
         return new SaslExchange(
                 login, answers, login.as(() -> Sasl.createSaslServer("GSSAPI", service, host, null, answers)));
     }
@@ -80,14 +80,14 @@ public final class SaslExchange {
     }
 
     /** Handles the callbacks of the SASL mechanism. */
-    private static final class Answers implements CallbackHandler {
+    private static final class SaslCallbacks implements CallbackHandler {
 
         private final Map<String, String> users;
         private final UnaryOperator<String> names;
         /** As the other side gave it; null until it did. */
         private String user;
 
-        private Answers(Map<String, String> users, UnaryOperator<String> names) {
+        private SaslCallbacks(Map<String, String> users, UnaryOperator<String> names) {
             this.users = users;
             this.names = names;
         }

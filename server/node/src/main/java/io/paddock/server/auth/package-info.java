@@ -2,7 +2,7 @@
  * Logins that need files, the network or users' code: SASL, certificates and custom providers. The ACL rules are in
  * {@code access}.
  *
- * <p>{@link ClientLogins} and {@link PeerLogins} log clients and servers in by SASL, as a JAAS file says. {@link
+ * <p>{@link ClientSaslService} and {@link PeerSaslService} log clients and servers in by SASL, as a JAAS file says. {@link
  * SaslExchange} is one such conversation.
  *
  * <p>{@link CustomProviders} starts the users' providers after {@link ProviderCheck} has found them. Only {@code

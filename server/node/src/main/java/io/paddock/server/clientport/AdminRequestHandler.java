@@ -19,9 +19,9 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.access.Decision;
 import io.paddock.server.access.Identities;
-import io.paddock.server.auth.ClientLogin;
+import io.paddock.server.auth.ClientSaslSession;
 import io.paddock.server.metrics.LogLimiter;
-import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.SaslStepResult;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,18 +44,18 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
 
     private final SocketLink link;
     private final LoopServices loop;
-    private final LoginDesk desk;
+    private final ClientAuthenticator desk;
     private final WordPort.AdminService service;
     private final int loginMsMax;
 
     private ChannelHandlerContext context;
-    private ClientLogin login;
+    private ClientSaslSession login;
     private List<AuthId> identities;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
     private int frames;
     private boolean responding;
 
-    AdminRequestHandler(SocketLink link, LoginDesk desk, int loginMsMax) {
+    AdminRequestHandler(SocketLink link, ClientAuthenticator desk, int loginMsMax) {
         this.link = link;
         this.loop = link.loop();
         this.desk = desk;
@@ -107,7 +107,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private CompletableFuture<LoginStep> authenticate(Auth auth) {
+    private CompletableFuture<SaslStepResult> authenticate(Auth auth) {
         if (desk.providers().has(auth.scheme())) {
             return desk.providers()
                     .authenticate(
@@ -123,11 +123,11 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         return CompletableFuture.completedFuture(step(verdict.accepted(), verdict.identities()));
     }
 
-    private static LoginStep step(boolean accepted, List<AuthId> identities) {
-        return new LoginStep(accepted ? ErrorCode.OK : ErrorCode.AUTH_FAILED, null, identities);
+    private static SaslStepResult step(boolean accepted, List<AuthId> identities) {
+        return new SaslStepResult(accepted ? ErrorCode.OK : ErrorCode.AUTH_FAILED, null, identities);
     }
 
-    private void respond(CompletableFuture<LoginStep> result) {
+    private void respond(CompletableFuture<SaslStepResult> result) {
         result.whenComplete((step, failure) -> loop.execute(() -> {
             if (failure != null) {
                 refuse(503, "The server cannot check credentials now; try again later");

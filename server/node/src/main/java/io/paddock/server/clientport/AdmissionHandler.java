@@ -31,7 +31,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     private final LoopServices loop;
     private final ConnectionLimits limits;
     private final ClientPortOptions options;
-    private final LoginDesk desk;
+    private final ClientAuthenticator desk;
     private final ClientTls tls;
 
     /** Null until the connection is admitted. */
@@ -39,7 +39,11 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
 
     /** @param tls null on a plaintext port */
     AdmissionHandler(
-            LoopServices loop, ConnectionLimits limits, ClientPortOptions options, LoginDesk desk, ClientTls tls) {
+            LoopServices loop,
+            ConnectionLimits limits,
+            ClientPortOptions options,
+            ClientAuthenticator desk,
+            ClientTls tls) {
         this.loop = loop;
         this.limits = limits;
         this.options = options;

@@ -19,7 +19,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.paddock.common.AuthId;
-import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.ClientSaslService;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.replica.stream.WakeFilter;
 import io.paddock.server.serving.Percentage;
@@ -111,7 +111,7 @@ public final class ClientPort {
     /** The port that takes only TLS counts for itself. */
     private final ConnectionLimits secureLimits;
 
-    private final LoginDesk desk;
+    private final ClientAuthenticator desk;
     private final Map<EventExecutor, Loop> loops = new HashMap<>();
     private final List<Loop> loopList = new ArrayList<>();
     private final Consumer<Channel> wires;
@@ -130,14 +130,14 @@ public final class ClientPort {
             ClientPortOptions options,
             Supplier<ShardMeter> meters,
             WordPort words,
-            ClientLogins logins,
+            ClientSaslService logins,
             CustomProviders providers,
             long touchIntervalMs,
             Consumer<Channel> wires,
             Consumer<Throwable> onFailure) {
         this.options = options;
         this.wires = wires;
-        this.desk = new LoginDesk(logins, providers);
+        this.desk = new ClientAuthenticator(logins, providers);
         this.limits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         this.secureLimits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         boolean epoll = Epoll.isAvailable();
@@ -292,10 +292,11 @@ public final class ClientPort {
      * @param onFrame gets each frame that the server sends, without its length, on the event loop
      * @param onEnd gets the reason why the connection has ended, on the event loop; nothing follows it
      */
-    public InnerClient connect(
+    public InProcessClient connect(
             InetSocketAddress from, List<AuthId> identities, Consumer<byte[]> onFrame, Consumer<String> onEnd) {
         Loop loop = loopList.get(Math.floorMod(innerClients.getAndIncrement(), loopList.size()));
-        InnerClient client = new InnerClient(loop.services, desk, from, options.frameBytesMax(), onFrame, onEnd);
+        InProcessClient client =
+                new InProcessClient(loop.services, desk, from, options.frameBytesMax(), onFrame, onEnd);
         loop.services.execute(() -> client.enter(identities));
         return client;
     }
@@ -380,7 +381,7 @@ public final class ClientPort {
 
     /** Where the client of that connection is. */
     public static InetSocketAddress remoteOf(Connection connection) {
-        return ((Located) connection.link()).peer();
+        return ((AddressedClientLink) connection.link()).peer();
     }
 
     public int connections() {

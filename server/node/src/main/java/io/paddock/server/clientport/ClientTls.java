@@ -4,11 +4,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.paddock.common.AuthId;
-import io.paddock.server.auth.CertificateLogin;
+import io.paddock.server.auth.CertificateAuthenticator;
 import io.paddock.server.tls.AcceptingHandler;
-import io.paddock.server.tls.FirstByte;
 import io.paddock.server.tls.LiveTls;
 import io.paddock.server.tls.PlaintextAlert;
+import io.paddock.server.tls.TlsDetector;
 import io.paddock.server.tls.TlsGuard;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -25,12 +25,12 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * @param dropsEarly while this server is not serving, it closes connections before their handshakes, including those of
  *     operators
  */
-public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login, boolean dropsEarly) {
+public record ClientTls(LiveTls tls, boolean plainToo, CertificateAuthenticator login, boolean dropsEarly) {
 
     /** Puts what decrypts in front of the handlers that are there. */
     void install(ChannelPipeline pipeline, InetSocketAddress client, Consumer<String> onFailure) {
         pipeline.addFirst(new TlsGuard("client", onFailure));
-        pipeline.addFirst(plainToo ? new FirstByte(() -> tls.serverHandler(client)) : tls.serverHandler(client));
+        pipeline.addFirst(plainToo ? new TlsDetector(() -> tls.serverHandler(client)) : tls.serverHandler(client));
         if (!plainToo) {
             pipeline.addFirst(new PlaintextAlert());
         }

@@ -11,7 +11,7 @@ import io.paddock.common.protocol.RequestHeader;
 import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.buffers.LongFrames;
 import io.paddock.server.flow.Credit;
-import io.paddock.server.tls.FirstByte;
+import io.paddock.server.tls.TlsDetector;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
@@ -22,7 +22,7 @@ import java.util.function.IntSupplier;
 final class FrameHandler extends ChannelInboundHandlerAdapter {
 
     /** A TLS handshake begins with its record type and the major version 3. No frame is that long. */
-    private static final int TLS_PREFIX = (FirstByte.HANDSHAKE << Byte.SIZE) | 3;
+    private static final int TLS_PREFIX = (TlsDetector.HANDSHAKE << Byte.SIZE) | 3;
 
     /** A longer frame needs memory that all connections share. It asks when the first part is here, so a bare length reserves nothing. */
     private static final int LONG_FRAME_BYTES = 64 << 10;

@@ -9,13 +9,13 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.AuthId;
-import io.paddock.server.auth.ClientLogin;
+import io.paddock.server.auth.ClientSaslSession;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
-import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.SaslStepResult;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** Joins one client's socket to its connection in a shard: delivers its frames, sends its output and closes it. Owned by the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
-final class SocketLink implements Located {
+final class SocketLink implements AddressedClientLink {
 
     /** How long a client may take to receive the last bytes, or one piece of a command's response. */
     static final long LINGER_MS = 5_000;
@@ -46,7 +46,7 @@ final class SocketLink implements Located {
     private final ChannelHandlerContext context;
     private final InetSocketAddress peer;
     private final ConnectionLimits limits;
-    private final LoginDesk desk;
+    private final ClientAuthenticator desk;
     private final ClientTls tls;
     private final long acceptedNanos;
     private FrameHandler reader;
@@ -60,7 +60,7 @@ final class SocketLink implements Located {
     private RecordBoundaries records;
 
     /** Null until the first SASL step. */
-    private ClientLogin login;
+    private ClientSaslSession login;
 
     /** Cancelled at the end, or it would keep the closed connection in memory. */
     private ScheduledFuture<?> timer;
@@ -84,7 +84,7 @@ final class SocketLink implements Located {
             ChannelHandlerContext context,
             InetSocketAddress peer,
             ConnectionLimits limits,
-            LoginDesk desk,
+            ClientAuthenticator desk,
             ClientTls tls) {
         this.loop = loop;
         this.context = context;
@@ -113,7 +113,7 @@ final class SocketLink implements Located {
 
     /** The client's address and certificate. */
     List<AuthId> initialIdentities() {
-        List<AuthId> identities = List.of(new AuthId("ip", Located.ipOf(peer)));
+        List<AuthId> identities = List.of(new AuthId("ip", AddressedClientLink.ipOf(peer)));
         return tls == null ? identities : tls.identities(context, identities);
     }
 
@@ -354,7 +354,7 @@ final class SocketLink implements Located {
     }
 
     @Override
-    public LoginStep login(byte[] token, List<AuthId> identities) {
+    public SaslStepResult login(byte[] token, List<AuthId> identities) {
         if (login == null) {
             login = desk.begin();
         }
@@ -374,7 +374,7 @@ final class SocketLink implements Located {
                 verdict -> shard.onProviderResult(connection, verdict));
     }
 
-    private void onSaslResult(LoginStep step) {
+    private void onSaslResult(SaslStepResult step) {
         loop.guarded(serving -> {
             shard.onSaslResult(connection, step); // Does nothing if the connection belongs to an earlier term.
             serving.endOfBurst();
@@ -438,7 +438,7 @@ final class SocketLink implements Located {
     /** The client's address, as ZooKeeper logs it. */
     @Override
     public String toString() {
-        String host = Located.ipOf(peer);
+        String host = AddressedClientLink.ipOf(peer);
         return "/" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + peer.getPort();
     }
 }

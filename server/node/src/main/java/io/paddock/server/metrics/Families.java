@@ -12,7 +12,7 @@ final class Families {
     private static final double[] DETAILED = {0.5, 0.9, 0.99};
 
     private final Metrics metrics;
-    private final Reading reading = new Reading();
+    private final GaugeReadCache reading = new GaugeReadCache();
     private final List<Family> families = new ArrayList<>();
 
     Families(Metrics metrics) {

@@ -24,8 +24,8 @@ public final class Metrics {
 
     private final boolean withMedians;
     private final List<Counters> owners = new CopyOnWriteArrayList<>();
-    private final Map<Metric, Function<Reading, Number>> gauges = new ConcurrentHashMap<>();
-    private final Map<Metric, Function<Reading, Map<String, Long>>> gaugesByKey = new ConcurrentHashMap<>();
+    private final Map<Metric, Function<GaugeReadCache, Number>> gauges = new ConcurrentHashMap<>();
+    private final Map<Metric, Function<GaugeReadCache, Map<String, Long>>> gaugesByKey = new ConcurrentHashMap<>();
     private final Map<Metric, Supplier<? extends Set<String>>> keys = new ConcurrentHashMap<>();
     private final Set<Metric> optional = ConcurrentHashMap.newKeySet();
     private final List<Supplier<List<Family>>> others = new CopyOnWriteArrayList<>();
@@ -166,7 +166,7 @@ public final class Metrics {
 
     /** Each name with its value now: a Long, or a Double for what may be fractional. */
     public void forEach(BiConsumer<String, Number> visitor) {
-        Reading reading = new Reading();
+        GaugeReadCache reading = new GaugeReadCache();
         for (Metric metric : Metric.values()) {
             String name = metric.shownAs();
             boolean percentiles = metric.kind().hasPercentiles(); // The medians for Prometheus must not change mntr.
@@ -186,7 +186,7 @@ public final class Metrics {
         }
     }
 
-    private void visitGauge(Metric metric, Reading reading, BiConsumer<String, Number> visitor) {
+    private void visitGauge(Metric metric, GaugeReadCache reading, BiConsumer<String, Number> visitor) {
         Number value = gaugeNow(metric, reading);
         if (value != null) {
             visitor.accept(metric.shownAs(), value);
@@ -195,11 +195,11 @@ public final class Metrics {
 
     /** Null for a gauge of another role. */
     public Number gaugeNow(Metric metric) {
-        return gaugeNow(metric, new Reading());
+        return gaugeNow(metric, new GaugeReadCache());
     }
 
-    Number gaugeNow(Metric metric, Reading reading) {
-        Function<Reading, Number> value = gauges.get(metric);
+    Number gaugeNow(Metric metric, GaugeReadCache reading) {
+        Function<GaugeReadCache, Number> value = gauges.get(metric);
         if (value != null) {
             return value.apply(reading);
         }
@@ -211,11 +211,11 @@ public final class Metrics {
     }
 
     public Map<String, Long> gaugeByKeyNow(Metric metric) {
-        return gaugeByKeyNow(metric, new Reading());
+        return gaugeByKeyNow(metric, new GaugeReadCache());
     }
 
-    Map<String, Long> gaugeByKeyNow(Metric metric, Reading reading) {
-        Function<Reading, Map<String, Long>> values = gaugesByKey.get(metric);
+    Map<String, Long> gaugeByKeyNow(Metric metric, GaugeReadCache reading) {
+        Function<GaugeReadCache, Map<String, Long>> values = gaugesByKey.get(metric);
         return values == null ? Map.of() : values.apply(reading);
     }
 

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.metrics.LearnerView;
-import io.paddock.server.peerport.authentication.LoginHelpers;
+import io.paddock.server.peerport.authentication.SaslStepRunner;
 import io.paddock.server.peerport.election.ElectionPort;
 import io.paddock.server.peerport.names.Endpoint;
 import io.paddock.server.peerport.names.MemberNames;
@@ -83,7 +83,7 @@ public final class PeerPort implements AutoCloseable {
                 new Sockets(loop, options.tcpKeepAlive(), Math.multiplyExact(options.tickMs(), limitTicks), tls, wires);
         MemberNames memberNames = new MemberNames(sockets.loop(), names, InetAddress::getAllByName);
         Dialler dialler = new Dialler(sockets, sockets.dialler(), memberNames);
-        LoginHelpers loginHelpers = new LoginHelpers(sockets, logins);
+        SaslStepRunner loginHelpers = new SaslStepRunner(sockets, logins);
         members = new KnownMembers(options.sid(), options.ensemble());
         election = new ElectionPort(options, members, events, sockets, dialler, loginHelpers, clockMs);
         memberNames.trust(election::vouchesFor);

@@ -1,10 +1,10 @@
 package io.paddock.server.runtime;
 
-import io.paddock.common.NameMemory;
+import io.paddock.common.DnsCacheTtl;
 import io.paddock.common.PrivateFiles;
 import io.paddock.server.admin.Version;
 import io.paddock.server.admin.jmx.OnDemandBuilder;
-import io.paddock.server.auth.UnusableLogin;
+import io.paddock.server.auth.AuthSetupFailure;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ExitCode;
@@ -45,7 +45,7 @@ public final class Main {
     private static final JsonLog JSON_LOG;
 
     static {
-        NameMemory.shorten(); // Before the log, which may look up the name of this machine.
+        DnsCacheTtl.shorten(); // Before the log, which may look up the name of this machine.
         JSON_LOG =
                 LOG_FORMAT == LogFormat.JSON && isLogback() ? JsonLog.install(LoggerFactory.getILoggerFactory()) : null;
         LOG_QUEUES = isLogback()
@@ -196,7 +196,7 @@ public final class Main {
         PaddockServer server = new PaddockServer(config, Main::onFatal);
         try {
             server.start();
-        } catch (UnavailableScheme | UnusableLogin e) {
+        } catch (UnavailableScheme | AuthSetupFailure e) {
             LOG.error("{}", e.getMessage());
             complain(USAGE);
             return ExitCode.INVALID_INVOCATION;

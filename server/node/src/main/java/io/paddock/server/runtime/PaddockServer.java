@@ -2,7 +2,7 @@ package io.paddock.server.runtime;
 
 import io.paddock.server.access.AuthPackets;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.auth.UnusableLogin;
+import io.paddock.server.auth.AuthSetupFailure;
 import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
@@ -32,7 +32,7 @@ import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
-import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.runtime.threads.TreeReadWriteLock;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.recovery.RecoveredState;
 import java.io.IOException;
@@ -103,7 +103,7 @@ public final class PaddockServer {
 
     /**
      * Loads the database and serves. Throws what the storage room says about a directory or a database that cannot be
-     * used, {@link UnavailableScheme}, {@link UnusableLogin}, and {@link IOException} if a port cannot be bound; then nothing is left running.
+     * used, {@link UnavailableScheme}, {@link AuthSetupFailure}, and {@link IOException} if a port cannot be bound; then nothing is left running.
      */
     public void start() throws IOException {
         try {
@@ -136,7 +136,7 @@ public final class PaddockServer {
         database = new Database(config, machine.disk(), metrics);
         RecoveredState recovered = database.load();
         MemoryBudget memory = JvmMemory.budget(CoreSettings.ioThreads(config));
-        TreeGate gate = new TreeGate();
+        TreeReadWriteLock gate = new TreeReadWriteLock();
         Counters replicaCounters = metrics.newCounters();
         peerLoop = RunMode.peerLoop(config);
         int tickMs = config.sessions().tickMs();

@@ -28,7 +28,7 @@ public final class AcceptingHandler extends SslHandler {
         private ChannelHandlerContext context;
 
         /** Null unless a step other than the first is under way. Who leaves during the first has said nothing. */
-        private DelayedEnd delayedEnd;
+        private DelayedInputShutdown delayedEnd;
 
         private int count;
 
@@ -48,7 +48,7 @@ public final class AcceptingHandler extends SslHandler {
         public void execute(Runnable step) {
             boolean hasBegun = last != null;
             if (hasBegun && delayedEnd == null && !context.isRemoved()) {
-                delayedEnd = new DelayedEnd();
+                delayedEnd = new DelayedInputShutdown();
                 context.pipeline().addBefore(context.name(), null, delayedEnd);
             }
             int number = ++count;
@@ -76,7 +76,7 @@ public final class AcceptingHandler extends SslHandler {
 
         private void onResumed(int number) {
             if (number == count && delayedEnd != null) {
-                DelayedEnd delayed = delayedEnd;
+                DelayedInputShutdown delayed = delayedEnd;
                 delayedEnd = null;
                 delayed.release();
             }

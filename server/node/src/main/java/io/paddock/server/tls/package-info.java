@@ -3,7 +3,7 @@
  *
  * <p>{@link LiveTls} creates the TLS handlers for one kind of connection (clients or other servers) from the current
  * stores. {@link Renewal} checks for changed files and expiring certificates. {@link TlsGuard} follows the TLS handler,
- * and keeps failed handshakes from the protocol. {@link FirstByte} lets plaintext connections through on a port that
+ * and keeps failed handshakes from the protocol. {@link TlsDetector} lets plaintext connections through on a port that
  * accepts both kinds, and {@link PlaintextAlert} responds to them on a TLS-only port. {@link AcceptingHandler} submits
  * handshake steps to the {@link HandshakeQueue}. {@link NativeEngines} replaces Java's TLS engine if the operator
  * enables it.

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
-import io.paddock.server.admin.ActivityView.Asked;
 import io.paddock.server.admin.ActivityView.Measure;
+import io.paddock.server.admin.ActivityView.RequestSummary;
 import io.paddock.server.admin.ActivityView.Sample;
 import io.paddock.server.admin.ActivityView.Slow;
 import io.paddock.server.admin.ActivityView.Totals;
@@ -23,8 +23,8 @@ class ActivityTest {
         samples.add(new Sample(measure, perSecond, asked(address, samples.size(), path)));
     }
 
-    private static Asked asked(InetSocketAddress address, long session, String path) {
-        return new Asked(address, session, OpCode.GET_DATA, path == null ? null : Path.of(path));
+    private static RequestSummary asked(InetSocketAddress address, long session, String path) {
+        return new RequestSummary(address, session, OpCode.GET_DATA, path == null ? null : Path.of(path));
     }
 
     private Activity activity() {
@@ -66,7 +66,7 @@ class ActivityTest {
 
     @Test
     void aSlowRequestIsOneLineWhateverItsPath() {
-        Asked asked = asked(new InetSocketAddress("10.0.0.1", 5000), 0x10, "/a\nERROR forged");
+        RequestSummary asked = asked(new InetSocketAddress("10.0.0.1", 5000), 0x10, "/a\nERROR forged");
         assertThat(new Slow(asked, 70, 1200, 0))
                 .hasToString("GET_DATA /a?ERROR forged of /10.0.0.1:5000, session 0x10, took 1200 ms (70 bytes)");
     }

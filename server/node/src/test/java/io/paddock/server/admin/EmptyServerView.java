@@ -59,7 +59,7 @@ public class EmptyServerView implements ServerView {
     }
 
     @Override
-    public void order(long session, SessionOrder order) {
+    public void order(long session, SessionAction order) {
         throw new UnsupportedOperationException();
     }
 
@@ -98,7 +98,7 @@ public class EmptyServerView implements ServerView {
     }
 
     @Override
-    public Map<Long, Holdings> holdings(List<Long> sessions, int pathsMax) {
+    public Map<Long, SessionResources> holdings(List<Long> sessions, int pathsMax) {
         return Map.of();
     }
 

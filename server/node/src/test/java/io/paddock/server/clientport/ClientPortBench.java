@@ -16,7 +16,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
-import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.ClientSaslService;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.OutboundLimit;
@@ -232,7 +232,11 @@ final class ClientPortBench implements AfterEachCallback {
             ClientChannel channel = new ClientChannel(new InetSocketAddress(InetAddress.getByAddress(ip), 4711));
             channel.pipeline()
                     .addLast(new AdmissionHandler(
-                            loop, limits, options, new LoginDesk(ClientLogins.NONE, CustomProviders.NONE), tls));
+                            loop,
+                            limits,
+                            options,
+                            new ClientAuthenticator(ClientSaslService.NONE, CustomProviders.NONE),
+                            tls));
             channel.register();
             channel.freezeTime();
             channel.runPendingTasks();

@@ -1,6 +1,6 @@
 package io.paddock.server.peerport;
 
-import io.paddock.server.auth.PeerLogins;
+import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
@@ -45,7 +45,7 @@ public final class TestPeers implements AutoCloseable {
 
     private long outboundBytesMax = 64 << 20;
     private long catchUpBytesMax;
-    private final Map<Long, PeerLogins> logins = new HashMap<>();
+    private final Map<Long, PeerSaslService> logins = new HashMap<>();
 
     public TestPeers(long... sids) {
         for (long sid : sids) {
@@ -101,7 +101,7 @@ public final class TestPeers implements AutoCloseable {
     }
 
     /** How that peer logs in to others, and they to it. */
-    public TestPeers logins(long sid, PeerLogins how) {
+    public TestPeers logins(long sid, PeerSaslService how) {
         logins.put(sid, how);
         return this;
     }

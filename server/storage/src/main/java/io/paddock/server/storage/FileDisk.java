@@ -90,7 +90,7 @@ public final class FileDisk implements Disk {
         try {
             return openToEdit(file);
         } catch (AccessDeniedException ofAnotherUser) {
-            OwnCopy.replace(file);
+            WritableCopy.replace(file);
             forceDirectory(file.toAbsolutePath().getParent());
             return openToEdit(file);
         }

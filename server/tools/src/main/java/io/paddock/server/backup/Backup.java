@@ -55,7 +55,7 @@ record Backup(Path folder, Manifest manifest) {
             if (!Files.isRegularFile(path)) {
                 throw missing(file.path());
             }
-            if (!Sha256.of(path, Pace.NONE).equals(file.sha256())) {
+            if (!Sha256.of(path, CopyThrottle.NONE).equals(file.sha256())) {
                 throw new BackupProblem("The backup " + folder + " is corrupt: " + file.path()
                         + " has the wrong checksum. Use another copy of it, or an earlier backup.");
             }

@@ -86,11 +86,11 @@ public final class BackupActions {
         try (Closeable lock = folder.lock(locking, err)) {
             assert lock != null;
             long startMs = System.currentTimeMillis();
-            Pace pace = new Pace((long) call.megabytesPerSecond << 20);
-            Taking.Taken taken =
-                    new Taking(folder, directories, end.zxid(), end.atMs(), pace, fileTimes).run(call.whole);
+            CopyThrottle pace = new CopyThrottle((long) call.megabytesPerSecond << 20);
+            BackupWriter.BackupResult taken =
+                    new BackupWriter(folder, directories, end.zxid(), end.atMs(), pace, fileTimes).run(call.whole);
             if (!call.json) {
-                out.println(Taking.summary(taken));
+                out.println(BackupWriter.summary(taken));
             }
             recordBackup(directories, startMs);
             List<Path> removed = new ArrayList<>();
@@ -144,7 +144,7 @@ public final class BackupActions {
         }
         for (Backup backup : backups) {
             backup.check();
-            Rebuilding rebuilt = rebuild(backup, Moment.LATEST);
+            RebuiltTree rebuilt = rebuild(backup, Moment.LATEST);
             if (call.json) {
                 out.print(BackupJson.verified(backup, rebuilt));
                 continue;
@@ -154,8 +154,8 @@ public final class BackupActions {
         }
     }
 
-    private Rebuilding rebuild(Backup backup, Moment moment) throws BackupProblem, IOException {
-        Rebuilding rebuilt = Rebuilding.of(backup, moment);
+    private RebuiltTree rebuild(Backup backup, Moment moment) throws BackupProblem, IOException {
+        RebuiltTree rebuilt = RebuiltTree.of(backup, moment);
         if (Boolean.FALSE.equals(rebuilt.digestFits())) {
             err.println(backup.folder()
                     + ": digest mismatch: the restored tree differs from the digest that the server logged."
@@ -174,7 +174,7 @@ public final class BackupActions {
                     + Zxid.toHex(backup.manifest().last().zxid())
                     + ". Add --foreign to replace this server's data anyway.");
         }
-        Rebuilding rebuilt = rebuild(backup, moment);
+        RebuiltTree rebuilt = rebuild(backup, moment);
         long zxid = rebuilt.tree().lastZxid();
         int ephemerals = HistoryReplacement.endSessions(rebuilt.tree());
         long knownUntilMs = backup.manifest().last().timeMs();
@@ -240,7 +240,7 @@ public final class BackupActions {
         Moment moment = call.moment();
         Backup backup = new BackupFolder(call.folder).holding(moment);
         backup.check();
-        Rebuilding rebuilt = rebuild(backup, moment);
+        RebuiltTree rebuilt = rebuild(backup, moment);
         // Access lists hold hashes of passwords.
         Path file = call.file;
         if (Files.exists(file)) {

@@ -33,7 +33,7 @@ final class BackupJson {
         });
     }
 
-    static String verified(Backup backup, Rebuilding rebuilt) {
+    static String verified(Backup backup, RebuiltTree rebuilt) {
         return Json.line(json -> {
             begin(backup, json);
             json.writeNumberField("znodes", rebuilt.tree().size());
@@ -42,7 +42,7 @@ final class BackupJson {
         });
     }
 
-    static String taken(Taking.Taken taken, List<Path> removed) {
+    static String taken(BackupWriter.BackupResult taken, List<Path> removed) {
         return Json.line(json -> {
             begin(taken.backup(), json);
             json.writeBooleanField("new", taken.isNew());
@@ -54,7 +54,7 @@ final class BackupJson {
 
     /** @param zxid of the restored state, before its sessions were ended */
     static String restored(
-            Backup backup, Rebuilding rebuilt, long zxid, int ephemerals, long epoch, List<Path> former) {
+            Backup backup, RebuiltTree rebuilt, long zxid, int ephemerals, long epoch, List<Path> former) {
         return Json.line(json -> {
             begin(backup, json);
             writeMoment(zxid, rebuilt.timeMs(), json);
@@ -66,7 +66,7 @@ final class BackupJson {
         });
     }
 
-    static String exported(Backup backup, Rebuilding rebuilt, int znodes, Path file) {
+    static String exported(Backup backup, RebuiltTree rebuilt, int znodes, Path file) {
         return Json.line(json -> {
             begin(backup, json);
             writeMoment(rebuilt.tree().lastZxid(), rebuilt.timeMs(), json);

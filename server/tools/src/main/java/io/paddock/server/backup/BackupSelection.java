@@ -67,7 +67,7 @@ final class BackupSelection {
         List<Long> digests = new ArrayList<>();
         for (Backup backup : holding) {
             try {
-                digests.add(Rebuilding.of(backup, moment).tree().digest());
+                digests.add(RebuiltTree.of(backup, moment).tree().digest());
                 usable.add(backup);
             } catch (BackupProblem | IOException | StorageProblem unusable) {
                 // Another backup may have this state. If none has, the caller gets the error of the newest.

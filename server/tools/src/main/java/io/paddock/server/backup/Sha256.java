@@ -20,7 +20,7 @@ final class Sha256 {
     }
 
     /** @param read told of the bytes as they are read */
-    static String of(Path file, Pace read) throws IOException {
+    static String of(Path file, CopyThrottle read) throws IOException {
         MessageDigest digest = digest();
         byte[] buffer = new byte[BUFFER_BYTES];
         try (InputStream in = Files.newInputStream(file)) {

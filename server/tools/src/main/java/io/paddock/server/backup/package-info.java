@@ -4,11 +4,11 @@
  * <ul>
  *   <li>A {@link BackupFolder} holds {@link Backup}s. Like a {@code dataDir}, each backup has a snapshot and all
  *       transactions after it. Its {@link Manifest} lists the files.
- *   <li>{@link Taking} starts a backup, or adds the new transactions to the newest backup in a separate file. It never
+ *   <li>{@link BackupWriter} starts a backup, or adds the new transactions to the newest backup in a separate file. It never
  *       changes a snapshot or log that it has written.
  *   <li>{@link BackupSelection} finds the backup for a zxid or a time. A {@link Period} says which times a backup
  *       covers.
- *   <li>{@link Rebuilding} is the tree at a {@link Moment}. {@link BackupActions} replaces a server's data with that
+ *   <li>{@link RebuiltTree} is the tree at a {@link Moment}. {@link BackupActions} replaces a server's data with that
  *       tree, or {@code SubtreeExport} writes a subtree for an import into a running server.
  * </ul>
  *

@@ -23,7 +23,7 @@ final class SnapshotSource {
         }
         console.progress().begin("Reading " + file.getFileName(), Files.size(file));
         String name = file.getFileName().toString();
-        try (InputStream in = new DiskInputStream(new WatchedFile(file, console.progress()))) {
+        try (InputStream in = new DiskInputStream(new ProgressReportingFile(file, console.progress()))) {
             return reader.read(in, name);
         } catch (IOException e) {
             throw new Failure(Failure.FAILED, damage(file, e.getMessage() == null ? e.toString() : e.getMessage()));

@@ -67,7 +67,8 @@ public final class TxnLogToolkit {
         long zxid = call.hasOption('c') && call.hasOption('z') ? zxid(call.getOptionValue('z')) : -1;
         console.progress().begin("Reading " + file.getFileName(), Files.size(file));
         TailCheck tailCheck = TailCheck.of(new FileDisk(), file);
-        try (InspectedLog log = new InspectedLog(file, new WatchedFile(file, console.progress()), tailCheck)) {
+        try (InspectedLog log =
+                new InspectedLog(file, new ProgressReportingFile(file, console.progress()), tailCheck)) {
             if (zxid >= 0) {
                 return new LogChop(console, file, log).run(zxid);
             }

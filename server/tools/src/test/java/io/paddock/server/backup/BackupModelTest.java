@@ -7,9 +7,9 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
-import io.paddock.server.storage.recovery.GivenSnapshot;
 import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.recovery.SuppliedSnapshot;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
@@ -321,7 +321,7 @@ class BackupModelTest {
             given.lastZxid(server.zxid() + 1);
             try (TreeCapture former = server.tree.capture();
                     TreeCapture capture = given.capture()) {
-                GivenSnapshot.replace(
+                SuppliedSnapshot.replace(
                         new FileDisk(), server.directories.snapshots(), former, capture, SnapshotOptions.DEFAULTS);
             }
             server.restart();

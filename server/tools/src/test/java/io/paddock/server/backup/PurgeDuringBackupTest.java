@@ -25,7 +25,8 @@ class PurgeDuringBackupTest {
         };
 
         BackupFolder backups = new BackupFolder(Files.createDirectory(folder.resolve("backups")));
-        Taking.Taken taken = new Taking(backups, server.directories, server.zxid(), 0, Pace.NONE, purging).run(false);
+        BackupWriter.BackupResult taken =
+                new BackupWriter(backups, server.directories, server.zxid(), 0, CopyThrottle.NONE, purging).run(false);
 
         assertThat(taken.transactions()).isEqualTo(20);
         assertThat(taken.backup().manifest().last().zxid()).isEqualTo(server.zxid());

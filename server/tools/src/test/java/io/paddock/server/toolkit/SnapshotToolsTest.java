@@ -30,12 +30,12 @@ class SnapshotToolsTest {
 
     @Test
     void aSnapshotWithAWrongSealIsShownAndCalledDamaged() throws IOException {
-        Path whole = Called.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
-        String expected = Called.program(SnapshotToolkit::run, whole).out();
+        Path whole = ToolResult.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
+        String expected = ToolResult.program(SnapshotToolkit::run, whole).out();
         byte[] bytes = Files.readAllBytes(whole);
         bytes[bytes.length - 60] ^= 1;
         Files.write(whole, bytes);
-        Called look = Called.program(SnapshotToolkit::run, whole);
+        ToolResult look = ToolResult.program(SnapshotToolkit::run, whole);
         assertThat(look.exitCode()).isEqualTo(1);
         assertThat(look.out()).isEqualTo(expected);
         assertThat(look.err()).startsWith("Snapshot " + whole + " is corrupt: the checksum at byte ");
@@ -43,8 +43,8 @@ class SnapshotToolsTest {
 
     @Test
     void aSnapshotThatIsCutOffIsCalledDamaged() throws IOException {
-        Path cut = Called.copy("snapshot-truncated/data/version-2/snapshot.34", folder);
-        Called look = Called.program(SnapshotSummary::run, cut, "/", 1);
+        Path cut = ToolResult.copy("snapshot-truncated/data/version-2/snapshot.34", folder);
+        ToolResult look = ToolResult.program(SnapshotSummary::run, cut, "/", 1);
         assertThat(look.exitCode()).isEqualTo(1);
         assertThat(look.out()).isEmpty();
         assertThat(look.err())
@@ -53,15 +53,16 @@ class SnapshotToolsTest {
 
     @Test
     void aZnodeThatIsNotThereIsNamed() throws IOException {
-        Path snapshot = Called.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
-        Called look = Called.program(SnapshotSummary::run, snapshot, "/nix", 1);
-        assertThat(look).isEqualTo(new Called(1, "", "There is no znode /nix in " + snapshot + "\n"));
+        Path snapshot = ToolResult.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
+        ToolResult look = ToolResult.program(SnapshotSummary::run, snapshot, "/nix", 1);
+        assertThat(look).isEqualTo(new ToolResult(1, "", "There is no znode /nix in " + snapshot + "\n"));
     }
 
     @Test
     void aThresholdMayExceedFourGigabytes() throws IOException {
-        Path snapshot = Called.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
-        Called look = Called.program(SnapshotComparison::run, "-l", snapshot, "-r", snapshot, "-b5000000000", "-n0");
+        Path snapshot = ToolResult.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
+        ToolResult look =
+                ToolResult.program(SnapshotComparison::run, "-l", snapshot, "-r", snapshot, "-b5000000000", "-n0");
         assertThat(look.out()).contains("larger than 5000000000 bytes").endsWith("All layers compared.\n");
     }
 
@@ -94,8 +95,8 @@ class SnapshotToolsTest {
 
     @Test
     void aComparisonAsksAboutDepthsAndPaths() throws IOException {
-        Path snapshot = Called.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
-        Called look = Called.withAnswers(
+        Path snapshot = ToolResult.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
+        ToolResult look = ToolResult.withAnswers(
                 "1\n9\nfar\n/app\n/nix\n",
                 SnapshotComparison::run,
                 "-l",

@@ -26,15 +26,15 @@ class TxnLogToolkitTest {
     @ParameterizedTest
     @CsvSource({"flip-payload", "flip-checksum", "flip-eor"})
     void aRepairedCopyHasEveryTransactionAndNoFlaw(String fixture) throws IOException {
-        Path log = Called.copy(fixture + "/data/version-2/log.1", folder);
+        Path log = ToolResult.copy(fixture + "/data/version-2/log.1", folder);
         byte[] before = Files.readAllBytes(log);
-        Called repair = Called.program(TxnLogToolkit::run, "-ry", log);
+        ToolResult repair = ToolResult.program(TxnLogToolkit::run, "-ry", log);
         assertThat(repair.exitCode()).isZero();
         assertThat(repair.out())
                 .contains("\nCRC FIXED - ")
                 .endsWith("EOF reached after 14 txns.\nRecovery file " + log
                         + ".fixed has been written with 1 fixed CRC error(s)\n");
-        Called look = Called.program(TxnLogToolkit::run, log + ".fixed");
+        ToolResult look = ToolResult.program(TxnLogToolkit::run, log + ".fixed");
         assertThat(look.exitCode()).isZero();
         assertThat(look.err()).isEmpty();
         assertThat(look.out()).doesNotContain("CRC").endsWith("\nEOF reached after 14 txns.\n");
@@ -43,12 +43,12 @@ class TxnLogToolkitTest {
 
     @Test
     void copiesOfALogArePrivateToItsOwner() throws IOException {
-        Path log = Called.copy("flip-payload/data/version-2/log.1", folder);
+        Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
         if (Files.getAttribute(log, "unix:uid").equals(0)) {
             Files.setAttribute(log, "unix:uid", 4321);
         }
-        Called.program(TxnLogToolkit::run, "-ry", log);
-        Called.program(TxnLogToolkit::run, "-c", "-z", "6", log);
+        ToolResult.program(TxnLogToolkit::run, "-ry", log);
+        ToolResult.program(TxnLogToolkit::run, "-c", "-z", "6", log);
         for (String suffix : List.of(".fixed", ".chopped6")) {
             assertThat(Files.getPosixFilePermissions(Path.of(log + suffix)))
                     .as(suffix)
@@ -59,8 +59,8 @@ class TxnLogToolkitTest {
 
     @Test
     void whoAnswersNoKeepsTheChecksum() throws IOException {
-        Path log = Called.copy("flip-payload/data/version-2/log.1", folder);
-        Called repair = Called.withAnswers("perhaps\nNo\n", TxnLogToolkit::run, "--recover", log);
+        Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
+        ToolResult repair = ToolResult.withAnswers("perhaps\nNo\n", TxnLogToolkit::run, "--recover", log);
         assertThat(repair.out())
                 .contains("Would you like to fix it (Yes/No/Abort) ? Would you like to fix it (Yes/No/Abort) ? EOF")
                 .endsWith("with 0 fixed CRC error(s)\n");
@@ -71,8 +71,8 @@ class TxnLogToolkitTest {
     @ParameterizedTest
     @CsvSource({"abort, 0, Recovery aborted.", "'', 1, No answer on standard input."})
     void aRepairThatIsBrokenOffLeavesNoFile(String answer, int exitCode, String message) throws IOException {
-        Path log = Called.copy("flip-payload/data/version-2/log.1", folder);
-        Called repair = Called.withAnswers(answer, TxnLogToolkit::run, "-r", log);
+        Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
+        ToolResult repair = ToolResult.withAnswers(answer, TxnLogToolkit::run, "-r", log);
         assertThat(repair.exitCode()).isEqualTo(exitCode);
         assertThat(repair.err()).contains(message);
         assertThat(filesBeside(log)).isEmpty();
@@ -80,24 +80,24 @@ class TxnLogToolkitTest {
 
     @Test
     void aFileThatWasRepairedBeforeIsNotReplaced() throws IOException {
-        Path log = Called.copy("flip-payload/data/version-2/log.1", folder);
+        Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
         Files.createFile(Path.of(log + ".fixed"));
-        Called repair = Called.program(TxnLogToolkit::run, "-ry", log);
+        ToolResult repair = ToolResult.program(TxnLogToolkit::run, "-ry", log);
         assertThat(repair)
-                .isEqualTo(new Called(1, "", "Recovery file " + log + ".fixed already exists or not writable\n"));
+                .isEqualTo(new ToolResult(1, "", "Recovery file " + log + ".fixed already exists or not writable\n"));
     }
 
     /** Two of the files are damaged right behind the transaction. */
     @ParameterizedTest
     @CsvSource({"snapshot-and-log, 0x5, 5", "flip-payload, 6, 6", "flip-length, 0x6, 6"})
     void aCutCopyEndsWithTheTransactionThatWasAskedFor(String fixture, String zxid, long records) throws IOException {
-        Path log = Called.copy(fixture + "/data/version-2/log.1", folder);
-        Called cut = Called.program(TxnLogToolkit::run, "-c", "-z", zxid, log);
+        Path log = ToolResult.copy(fixture + "/data/version-2/log.1", folder);
+        ToolResult cut = ToolResult.program(TxnLogToolkit::run, "-c", "-z", zxid, log);
         String header = "ZooKeeper Transactional Log File with dbid 0 txnlog format version 2\n";
         assertThat(cut)
-                .isEqualTo(new Called(
+                .isEqualTo(new ToolResult(
                         0, header + "Chopping at " + records + " new log has " + records + " records\n", ""));
-        Called look = Called.program(TxnLogToolkit::run, log + ".chopped" + records);
+        ToolResult look = ToolResult.program(TxnLogToolkit::run, log + ".chopped" + records);
         assertThat(look.err()).isEmpty();
         assertThat(look.out())
                 .contains("zxid 0x" + records + " ")
@@ -106,8 +106,8 @@ class TxnLogToolkitTest {
 
     @Test
     void aCutAtTheLastTransactionIsNoFailure() throws IOException {
-        Path log = Called.copy("snapshot-and-log/data/version-2/log.1", folder);
-        Called cut = Called.program(TxnLogToolkit::run, "--chop", "--zxid=0x34", log);
+        Path log = ToolResult.copy("snapshot-and-log/data/version-2/log.1", folder);
+        ToolResult cut = ToolResult.program(TxnLogToolkit::run, "--chop", "--zxid=0x34", log);
         assertThat(cut.exitCode()).isZero();
         assertThat(cut.out()).endsWith("EOF reached after 52 txns.\nChopping at 34 new log has 52 records\n");
         assertThat(Path.of(log + ".chopped52")).exists();
@@ -115,8 +115,8 @@ class TxnLogToolkitTest {
 
     @Test
     void aCutAtAnotherTransactionFailsAndLeavesNoFile() throws IOException {
-        Path log = Called.copy("snapshot-and-log/data/version-2/log.1", folder);
-        Called cut = Called.program(TxnLogToolkit::run, "-c", "-z", "0", log);
+        Path log = ToolResult.copy("snapshot-and-log/data/version-2/log.1", folder);
+        ToolResult cut = ToolResult.program(TxnLogToolkit::run, "-c", "-z", "0", log);
         assertThat(cut.exitCode()).isEqualTo(2);
         assertThat(cut.out()).endsWith("This log does not contain zxid 0\nGot exception: Failed to chop log.1\n");
         assertThat(filesBeside(log)).isEmpty();
@@ -124,12 +124,12 @@ class TxnLogToolkitTest {
 
     @Test
     void whatIsNoTransactionIsToldAndTheRestIsShown() throws IOException {
-        Path log = Called.copy("snapshot-and-log/data/version-2/log.1", folder);
+        Path log = ToolResult.copy("snapshot-and-log/data/version-2/log.1", folder);
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
             file.seek(16 + 12 + 28); // The type of the first transaction.
             file.writeInt(99);
         }
-        Called look = Called.program(TxnLogToolkit::run, log);
+        ToolResult look = ToolResult.program(TxnLogToolkit::run, log);
         assertThat(look.exitCode()).isEqualTo(1);
         assertThat(look.out())
                 .contains(

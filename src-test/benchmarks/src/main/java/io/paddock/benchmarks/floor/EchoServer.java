@@ -45,7 +45,7 @@ public final class EchoServer {
     public static void main(String[] args) {
         NettySettings.apply();
         EchoServer server = new EchoServer();
-        Keeper keeper = server.keeper(args[1], Path.of(args[2]));
+        WriteSink keeper = server.keeper(args[1], Path.of(args[2]));
         State values = switch (args[1]) {
             case "STORING" -> new Values(Path.of(args[2]));
             case "APPLYING" -> new Transactions(Path.of(args[2]));
@@ -57,12 +57,12 @@ public final class EchoServer {
         } else if (values != null) {
             keeper = storing(keeper, values);
         }
-        Answering answering = new Answering(keeper);
+        FloorResponder answering = new FloorResponder(keeper);
         server.listen(Integer.parseInt(args[0]), client -> client.pipeline().addLast(answering.newConnection()));
     }
 
     /** Null for none. */
-    private Keeper keeper(String kind, Path folder) {
+    private WriteSink keeper(String kind, Path folder) {
         return switch (kind) {
             case "FORCING" -> new GroupCommit(folder, loop, Runnable::run);
             case "LOGGING", "STORING", "APPLYING" -> new GroupCommit(folder, Executors.newSingleThreadExecutor(), loop);
@@ -70,7 +70,7 @@ public final class EchoServer {
         };
     }
 
-    private static Keeper storing(Keeper log, State values) {
+    private static WriteSink storing(WriteSink log, State values) {
         return (writes, kept) -> {
             byte[] decided = values.decide(writes);
             log.keep(decided, () -> {
@@ -80,7 +80,7 @@ public final class EchoServer {
         };
     }
 
-    private Keeper replicated(Keeper own, State values, boolean leads, int port) {
+    private WriteSink replicated(WriteSink own, State values, boolean leads, int port) {
         Replication replication =
                 new Replication(leads, own == null ? (writes, kept) -> kept.run() : own, values, loop);
         if (leads) {

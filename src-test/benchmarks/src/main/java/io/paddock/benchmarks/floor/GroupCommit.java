@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
  * Appends all queued writes to a log, with one fsync. The log is owned by the writer thread, which may be the event
  * loop.
  */
-final class GroupCommit implements Keeper {
+final class GroupCommit implements WriteSink {
 
     private static final long FILE_BYTES = 32 << 20;
 

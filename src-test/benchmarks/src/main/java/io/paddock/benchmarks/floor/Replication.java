@@ -14,14 +14,14 @@ import java.util.concurrent.Executor;
 
 /**
  * ZAB's message flow among three servers, with one message per batch. Every server passes the batch to its own
- * {@link Keeper}, and the responses are sent when two servers have finished. Only the server that received the batch
+ * {@link WriteSink}, and the responses are sent when two servers have finished. Only the server that received the batch
  * from its clients learns of the commit. If the servers store values, all of them learn of the commit, because their
  * clients could read those values.
  *
  * <p>Owned by the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The load generator notices what does not arrive.
-public final class Replication implements Keeper {
+public final class Replication implements WriteSink {
 
     public static final int LEADER = 1;
 
@@ -35,7 +35,7 @@ public final class Replication implements Keeper {
     private static final byte[] NOTHING = {};
 
     private final boolean leads;
-    private final Keeper own;
+    private final WriteSink own;
     /** Null if none are kept. */
     private final State values;
 
@@ -45,7 +45,7 @@ public final class Replication implements Keeper {
     private final CompletableFuture<Void> linked = new CompletableFuture<>();
     private boolean flushDue;
 
-    Replication(boolean leads, Keeper own, State values, Executor loop) {
+    Replication(boolean leads, WriteSink own, State values, Executor loop) {
         this.leads = leads;
         this.own = own;
         this.values = values;

@@ -44,20 +44,20 @@ public final class Churn {
 
     private void run(int clients) throws IOException {
         for (int i = 0; i < clients; i++) {
-            new Life().begin();
+            new ChurnSession().begin();
         }
         while (lives.getTotalCount() < begun) {
             if (selector.select(SILENCE_MS_MAX) == 0) {
                 throw new IOException("no reply for " + SILENCE_MS_MAX + " ms");
             }
             for (SelectionKey key : selector.selectedKeys()) {
-                ((Life) key.attachment()).onReadable();
+                ((ChurnSession) key.attachment()).onReadable();
             }
             selector.selectedKeys().clear();
         }
     }
 
-    private final class Life {
+    private final class ChurnSession {
         private final long start = System.nanoTime();
         private final long number = begun++;
         private SocketChannel socket;
@@ -92,7 +92,7 @@ public final class Churn {
             long now = System.nanoTime();
             lives.recordValue(now - start);
             if (now - end < 0) {
-                new Life().begin();
+                new ChurnSession().begin();
             }
         }
     }

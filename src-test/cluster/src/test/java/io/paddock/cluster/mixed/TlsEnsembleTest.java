@@ -13,7 +13,7 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
 import io.paddock.testsupport.TestEnsemble;
-import io.paddock.testsupport.network.LongLines;
+import io.paddock.testsupport.network.HighLatencyNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +88,7 @@ class TlsEnsembleTest {
 
     @Test
     void handshakesMayTakeLongerThanConnectingMay() throws Exception {
-        try (LongLines network = new LongLines(Duration.ofMillis(150));
+        try (HighLatencyNetwork network = new HighLatencyNetwork(Duration.ofMillis(150));
                 TestEnsemble ensemble =
                         TestEnsemble.in(network, directory, installations("paddock paddock paddock"), setup -> {
                             encrypt(setup, "true", "false");

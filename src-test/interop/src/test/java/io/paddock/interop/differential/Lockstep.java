@@ -43,7 +43,7 @@ final class Lockstep {
     private final Wording paddockWords;
     private final Deque<String> story = new ArrayDeque<>();
     private final SortedMap<Integer, Integer> repliesByError = new TreeMap<>();
-    private final EventsOwed owed = new EventsOwed();
+    private final WithheldWatchEvents owed = new WithheldWatchEvents();
     private int requests;
     private int events;
 

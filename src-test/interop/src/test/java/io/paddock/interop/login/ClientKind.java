@@ -27,7 +27,7 @@ enum ClientKind {
     OURS {
         @Override
         Session logIn(String servers, String section) {
-            return new OurSession(Client.builder(servers)
+            return new PaddockSaslSession(Client.builder(servers)
                     .sessionTimeout(Duration.ofSeconds(20))
                     .sasl(SaslLogin.jaas(section))
                     .open());
@@ -39,7 +39,7 @@ enum ClientKind {
             ZKClientConfig config = new ZKClientConfig();
             config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, section);
             config.setProperty("zookeeper.fips-mode", "false"); // Else it refuses to use DIGEST-MD5.
-            return new ApacheSession(servers, config);
+            return new ZooKeeperSaslSession(servers, config);
         }
     };
 
@@ -64,7 +64,7 @@ enum ClientKind {
 
     abstract Session logIn(String servers, String section) throws Exception;
 
-    private record OurSession(Client client) implements Session {
+    private record PaddockSaslSession(Client client) implements Session {
 
         private BlockingClient blocking() {
             return client.blocking();
@@ -110,14 +110,14 @@ enum ClientKind {
         }
     }
 
-    private static final class ApacheSession implements Session {
+    private static final class ZooKeeperSaslSession implements Session {
 
         private final AtomicReference<KeeperState> last = new AtomicReference<>();
         private final CountDownLatch loggedIn = new CountDownLatch(1);
         private final CountDownLatch refused = new CountDownLatch(1);
         private final ZooKeeper client;
 
-        ApacheSession(String servers, ZKClientConfig config) throws Exception {
+        ZooKeeperSaslSession(String servers, ZKClientConfig config) throws Exception {
             client = new ZooKeeper(
                     servers,
                     20_000,

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * One direction of a connection over a {@link Line}. One thread reads the sender's bytes, and another delivers them
+ * One direction of a connection over a {@link DelayingRelay}. One thread reads the sender's bytes, and another delivers them
  * after the delay.
  */
 final class Direction {

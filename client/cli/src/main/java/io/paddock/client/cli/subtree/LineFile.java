@@ -157,7 +157,7 @@ final class LineFile implements AutoCloseable {
         try {
             return unquoted(charset.newDecoder().decode(ByteBuffer.wrap(line)).toString());
         } catch (CharacterCodingException e) {
-            throw new TextFile.NotInEncoding(charset);
+            throw new TextFile.WrongEncoding(charset);
         }
     }
 

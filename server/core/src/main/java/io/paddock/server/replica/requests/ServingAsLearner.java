@@ -13,7 +13,7 @@ import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.ObserverMaster;
-import io.paddock.server.zab.learner.HeardSessions;
+import io.paddock.server.zab.learner.ActiveSessions;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.ForwardedRequest;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -37,7 +37,7 @@ public final class ServingAsLearner implements Serving {
     private final boolean acceptsRaiseVersions;
     private final boolean acceptsKeeperWrites;
     private final Map<Long, Integer> sessions;
-    private final HeardSessions heard;
+    private final ActiveSessions heard;
 
     /** Null at an observer, which nobody asks. */
     private final ObserverMaster observers;

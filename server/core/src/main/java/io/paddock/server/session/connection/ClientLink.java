@@ -34,7 +34,7 @@ public interface ClientLink extends Transport {
     void flush();
 
     /** Performs a SASL step. Returns null if the step takes longer; the transport then gives the result to the shard later. */
-    LoginStep login(byte[] token, List<AuthId> identities);
+    SaslStepResult login(byte[] token, List<AuthId> identities);
 
     /**
      * Passes an auth packet to a custom provider. The transport gives the result to the shard later, never during this call. Returns false if no

@@ -81,7 +81,7 @@ public final class ClientStateLimit {
     private final ClientMemory.Part part;
     private final long watchesPerSession;
     private final WatchTable<Connection> watches;
-    private final Departures departures;
+    private final DeferredWatchRemoval departures;
     private final ShardClock clock;
     private final LimitListener listener;
     private final Consumer<Connection> close;
@@ -99,7 +99,7 @@ public final class ClientStateLimit {
     public ClientStateLimit(
             ClientStateOptions options,
             WatchTable<Connection> watches,
-            Departures departures,
+            DeferredWatchRemoval departures,
             ShardClock clock,
             LimitListener listener,
             Consumer<Connection> close) {

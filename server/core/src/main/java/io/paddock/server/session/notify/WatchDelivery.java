@@ -26,7 +26,7 @@ public final class WatchDelivery {
     public static final int FLUSH_BYTES = 4 << 20;
 
     private final WatchTable<Connection> watches;
-    private final Departures departures;
+    private final DeferredWatchRemoval departures;
     private final AclRules acls;
     private final ClientGrants grants;
     private final Outbox outbox;
@@ -50,7 +50,7 @@ public final class WatchDelivery {
             ShardMeter meter,
             LimitListener listener) {
         this.watches = watches;
-        this.departures = new Departures(watches);
+        this.departures = new DeferredWatchRemoval(watches);
         this.acls = acls;
         this.grants = grants;
         this.outbox = outbox;
@@ -127,7 +127,7 @@ public final class WatchDelivery {
     }
 
     /** Removes the watches of closed connections in portions. */
-    public Departures departures() {
+    public DeferredWatchRemoval departures() {
         return departures;
     }
 }

@@ -16,8 +16,8 @@ import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
 import io.paddock.server.session.connection.LimitListener;
-import io.paddock.server.session.connection.LoginStep;
 import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.SaslStepResult;
 import io.paddock.server.session.connection.ShardClock;
 import java.util.HashMap;
 import java.util.Map;
@@ -197,7 +197,7 @@ public final class RequestDecoder {
             return "the SASL packet has no token";
         }
         Connection connection = step.connection();
-        LoginStep result = connection.link().login(token, connection.identities());
+        SaslStepResult result = connection.link().login(token, connection.identities());
         if (result == null) {
             awaitDecision(step);
         } else {
@@ -207,12 +207,12 @@ public final class RequestDecoder {
     }
 
     /** The SASL step of an authenticating connection has finished on another thread. */
-    public void onSaslResult(Connection connection, LoginStep result) {
+    public void onSaslResult(Connection connection, SaslStepResult result) {
         connection.moveTo(Connection.Phase.OPEN);
         finishSasl(undecided.remove(connection), result);
     }
 
-    private void finishSasl(Request step, LoginStep result) {
+    private void finishSasl(Request step, SaslStepResult result) {
         Connection connection = step.connection();
         connection.authenticateAs(result.identities());
         if (result.err() != ErrorCode.OK) {

@@ -1,7 +1,7 @@
 package io.paddock.server.zab.history;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,16 +48,16 @@ final class EpochEnds {
     /**
      * The transactions behind the claim, up to a later zxid of this history. None unless the claim is known to be a prefix of it.
      */
-    List<Lack.Span> between(long claim, long upTo) {
+    List<MissingTxnRange.Span> between(long claim, long upTo) {
         List<Long> lasts = new ArrayList<>(ends);
         lasts.removeIf(end -> end < claim || end >= upTo);
         lasts.add(upTo);
-        List<Lack.Span> spans = new ArrayList<>();
+        List<MissingTxnRange.Span> spans = new ArrayList<>();
         if (Zxid.epoch(lasts.get(0)) == Zxid.epoch(claim)) {
             for (long last : lasts) {
                 long first = Math.max(claim, Zxid.of(Zxid.epoch(last), 0)) + 1;
                 if (first <= last) {
-                    spans.add(new Lack.Span(first, last));
+                    spans.add(new MissingTxnRange.Span(first, last));
                 }
             }
         }

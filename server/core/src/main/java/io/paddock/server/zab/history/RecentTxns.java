@@ -6,7 +6,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.server.space.HeapRegions;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -241,13 +241,13 @@ public final class RecentTxns {
      * What follows a claim before the base; null unless that is a prefix, and all that is not here has been on disk. Epoch 0 is
      * that of servers that were alone, whose numbers say nothing to each other.
      */
-    public Lack lackOf(long claim, long durable) {
+    public MissingTxnRange lackOf(long claim, long durable) {
         if (claim < Zxid.of(1, 0) || claim >= base || durable < base) {
             return null;
         }
         long logEnd = Math.min(durable, end());
-        List<Lack.Span> logged = epochEnds.between(claim, logEnd);
-        return logged.isEmpty() ? null : new Lack(logged, after(logEnd));
+        List<MissingTxnRange.Span> logged = epochEnds.between(claim, logEnd);
+        return logged.isEmpty() ? null : new MissingTxnRange(logged, after(logEnd));
     }
 
     /** False if that server has been offered it and has got no further: what has failed may be a record that it does not take, and would fail for ever. */

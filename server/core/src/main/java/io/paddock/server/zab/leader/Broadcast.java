@@ -20,14 +20,14 @@ public final class Broadcast {
     private final Self self;
     private final History history;
     private final Learners learners;
-    private final Agreement agreement;
+    private final ProposalQuorums agreement;
     private final LeaderAcks ownAcks;
     private final SyncRounds syncs;
 
     /** The zxid of the last proposal. It never decreases. */
     private long lastZxid;
 
-    public Broadcast(Self self, Learners learners, Agreement agreement, SyncRounds syncs, long lastZxid) {
+    public Broadcast(Self self, Learners learners, ProposalQuorums agreement, SyncRounds syncs, long lastZxid) {
         this.self = self;
         this.history = self.history();
         this.learners = learners;

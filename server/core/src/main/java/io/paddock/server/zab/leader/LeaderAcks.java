@@ -27,10 +27,10 @@ public final class LeaderAcks {
 
     private final History history;
     private final Learners learners;
-    private final Agreement agreement;
+    private final ProposalQuorums agreement;
     private long withheld;
 
-    public LeaderAcks(History history, Learners learners, Agreement agreement) {
+    public LeaderAcks(History history, Learners learners, ProposalQuorums agreement) {
         this.history = history;
         this.learners = learners;
         this.agreement = agreement;

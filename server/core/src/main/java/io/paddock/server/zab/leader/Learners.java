@@ -8,7 +8,7 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.history.SyncPlan;
 import io.paddock.server.zab.peer.EnsembleEffects;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.CapacityPacket;
 import io.paddock.server.zab.wire.ForwardedRequest;
@@ -281,7 +281,7 @@ public final class Learners {
                         epoch,
                         self.options().truncateOrphans() || (established && keepsItsTree(learner)));
         long link = learner.link();
-        Lack lack = replacesTree ? null : history.recent().lackOf(learner.claim(), history.durable());
+        MissingTxnRange lack = replacesTree ? null : history.recent().lackOf(learner.claim(), history.durable());
         LogParts parts = learner.logParts();
         boolean offersLog = lack != null
                 && (parts.wasEmpty(learner.claim()) || history.recent().tryOfferLog(learner.sid(), learner.claim()));

@@ -1,7 +1,7 @@
 package io.paddock.server.zab.leader;
 
 import io.paddock.server.zab.history.History;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 
 /**
  * Decides whether a learner that is far behind gets another part of the log before its synchronization begins (decision 0037).
@@ -38,7 +38,7 @@ final class LogParts {
     }
 
     /** Returns true if the learner is to get a part now. */
-    boolean tryNext(long claim, Lack lack, History history) {
+    boolean tryNext(long claim, MissingTxnRange lack, History history) {
         if (heapBytes == 0 || wasEmpty(claim)) {
             return false;
         }
@@ -47,7 +47,7 @@ final class LogParts {
             firstCount = lack.count();
         }
         lastClaim = claim;
-        Lack sinceFirst = history.recent().lackOf(firstClaim, history.durable());
+        MissingTxnRange sinceFirst = history.recent().lackOf(firstClaim, history.durable());
         return sinceFirst != null && sinceFirst.count() <= GROWTH_MAX * firstCount;
     }
 }

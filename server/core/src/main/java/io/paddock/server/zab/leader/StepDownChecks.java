@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>its own disk is stuck or far too slow, even if the others could commit without it ({@link LeaderDisk});
- *   <li>another leader could soon expire the sessions of its clients ({@link QuorumSilence});
+ *   <li>another leader could soon expire the sessions of its clients ({@link QuorumTimeout});
  *   <li>no quorum has responded and acknowledged for a tick (hazard H30);
  *   <li>it has no quorum, and the voters that it needs are looking for another leader, as they do after a long pause of this one;
  *   <li>a voter has promised a later epoch.
@@ -29,7 +29,7 @@ public final class StepDownChecks {
     private final Self self;
     private final Learners learners;
     private final Broadcast broadcast;
-    private final QuorumSilence silence;
+    private final QuorumTimeout silence;
     private final LeaderDisk disk;
 
     /** The voters that are looking for a leader, with the time of their latest vote. */
@@ -40,11 +40,11 @@ public final class StepDownChecks {
 
     private long noQuorumSinceMs = NEVER;
 
-    public StepDownChecks(Self self, Learners learners, Agreement agreement, Broadcast broadcast, long nowMs) {
+    public StepDownChecks(Self self, Learners learners, ProposalQuorums agreement, Broadcast broadcast, long nowMs) {
         this.self = self;
         this.learners = learners;
         this.broadcast = broadcast;
-        this.silence = new QuorumSilence(self, learners, agreement, nowMs);
+        this.silence = new QuorumTimeout(self, learners, agreement, nowMs);
         this.disk = new LeaderDisk(self, nowMs);
     }
 

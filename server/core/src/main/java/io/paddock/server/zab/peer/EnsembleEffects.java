@@ -49,7 +49,7 @@ public interface EnsembleEffects {
      * The same; or DIFF, and a PROPOSAL and a COMMIT for each transaction that is lacking, if the log still has them and they are worth
      * it. The learner has the same history behind either, so nobody is told which it was.
      */
-    default void sendLackOrSnapshot(long link, Lack lack, long label) {
+    default void sendLackOrSnapshot(long link, MissingTxnRange lack, long label) {
         sendSnapshot(link, label);
     }
 
@@ -59,7 +59,7 @@ public interface EnsembleEffects {
      *
      * @param established whether a quorum has confirmed these transactions
      */
-    default void sendLogPart(long link, Lack lack, long heapBytes, boolean established) {}
+    default void sendLogPart(long link, MissingTxnRange lack, long heapBytes, boolean established) {}
 
     /** End a link. Nothing of it is delivered any more, and later packets for it are discarded; not answered. */
     void unlink(long link, String why);

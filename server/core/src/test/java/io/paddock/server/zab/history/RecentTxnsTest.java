@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.zab.Zab;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -159,7 +159,7 @@ class RecentTxnsTest {
             long claim = history.get(random.nextInt(history.size())) + random.nextInt(3) - 1;
             long durable = history.get(Math.max(0, history.size() - 1 - random.nextInt(6)));
             boolean prefix = history.contains(claim) || (Zxid.counter(claim) == 0 && history.contains(claim + 1));
-            Lack lack = recent.lackOf(claim, durable);
+            MissingTxnRange lack = recent.lackOf(claim, durable);
             if (lack != null) {
                 found++;
                 assertThat(prefix || claim < history.get(0) && Zxid.epoch(claim) == Zxid.epoch(history.get(0)))
@@ -196,7 +196,7 @@ class RecentTxnsTest {
         }
     }
 
-    private static LongStream zxidsOf(Lack lack) {
+    private static LongStream zxidsOf(MissingTxnRange lack) {
         return LongStream.concat(
                 lack.logged().stream().flatMapToLong(span -> LongStream.rangeClosed(span.first(), span.last())),
                 lack.newer().stream().mapToLong(Proposal::zxid));

@@ -17,8 +17,8 @@ import io.paddock.server.admin.console.members.Caller;
 import io.paddock.server.admin.console.members.MemberQueries;
 import io.paddock.server.admin.console.members.OtherMembers;
 import io.paddock.server.admin.history.HistoryService;
-import io.paddock.server.admin.http.Answer;
-import io.paddock.server.admin.http.BytesAnswer;
+import io.paddock.server.admin.http.AdminHttpResponse;
+import io.paddock.server.admin.http.BytesResponse;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.Https;
 import io.paddock.server.admin.http.JsonText;
@@ -60,10 +60,10 @@ public final class Console implements WebPages {
     private final int dataBytesMax;
     private final int importBytesMax;
     private final AccessConfig access;
-    private final Gate gate;
+    private final SameOriginCheck gate;
     private final TreeAccess tree;
     private final PageFiles files = new PageFiles();
-    private final Visits visits;
+    private final ConsoleSessions visits;
     private final ServerFields server;
     private final Login login;
     private final EnsembleReports reports;
@@ -78,7 +78,7 @@ public final class Console implements WebPages {
             ServerConfig config,
             Metrics metrics,
             ServerView server,
-            ClientDoor door,
+            InProcessConnector door,
             DataAccess data,
             Permissions permissions,
             HistoryService history,
@@ -88,9 +88,9 @@ public final class Console implements WebPages {
         this.dataBytesMax = config.limits().recordBytesMax() - OTHER_BYTES;
         this.importBytesMax = config.limits().recordBytesMax() - REQUEST_HEADER_BYTES;
         this.access = config.access();
-        this.gate = new Gate(browsers);
+        this.gate = new SameOriginCheck(browsers);
         this.tree = new TreeAccess(data, permissions, access.requiredSchemes());
-        this.visits = new Visits(door, System::nanoTime);
+        this.visits = new ConsoleSessions(door, System::nanoTime);
         OtherMembers others = new OtherMembers(config, server, tls);
         this.server = new ServerFields(config, metrics, server, others);
         Background background = new Background();
@@ -108,12 +108,12 @@ public final class Console implements WebPages {
     /** Only those who have logged in bring data. */
     @Override
     public boolean takesLargeBody(HttpRequest request) {
-        Visit visit = visits.of(request.headers().get(Gate.HEADER));
+        ConsoleSession visit = visits.of(request.headers().get(SameOriginCheck.HEADER));
         return visit != null && visit.isLoggedIn() && request.uri().startsWith(QUESTIONS);
     }
 
     @Override
-    public CompletableFuture<Answer> answer(
+    public CompletableFuture<AdminHttpResponse> answer(
             FullHttpRequest request,
             String path,
             Map<String, List<String>> parameters,
@@ -140,22 +140,22 @@ public final class Console implements WebPages {
         }
     }
 
-    private Answer file(FullHttpRequest request, String path) {
+    private AdminHttpResponse file(FullHttpRequest request, String path) {
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
             throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Method not allowed; use GET.");
         } else if (path.equals(ROOT)) {
-            return new BytesAnswer(HttpResponseStatus.PERMANENT_REDIRECT, Map.of("location", START), new byte[0]);
+            return new BytesResponse(HttpResponseStatus.PERMANENT_REDIRECT, Map.of("location", START), new byte[0]);
         }
-        BytesAnswer file = files.answer(request, path.substring(START.length()));
+        BytesResponse file = files.answer(request, path.substring(START.length()));
         if (file == null) {
             throw new Refusal(HttpResponseStatus.NOT_FOUND, "NO_FILE", "The console has no such file.");
         }
         return file;
     }
 
-    private CompletableFuture<Answer> reply(
+    private CompletableFuture<AdminHttpResponse> reply(
             FullHttpRequest request, Sender sender, String question, Parameters parameters, Channel channel) {
-        Visit visit = visits.of(request.headers().get(Gate.HEADER));
+        ConsoleSession visit = visits.of(request.headers().get(SameOriginCheck.HEADER));
         if (question.equals("login")) {
             tree.checkLogin(sender, visit);
         } else if (!STATUS_REQUESTS.contains(question)) {
@@ -189,7 +189,7 @@ public final class Console implements WebPages {
         };
     }
 
-    private CompletableFuture<Answer> walk(LineStream.Source source) {
+    private CompletableFuture<AdminHttpResponse> walk(LineStream.Source source) {
         if (walks == WALKS_MAX) {
             throw new Refusal(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
@@ -201,7 +201,7 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> read(
-            Visit visit, String question, Parameters parameters, Channel channel) {
+            ConsoleSession visit, String question, Parameters parameters, Channel channel) {
         Caller caller = new Caller(channel, visit == null ? null : visit.password());
         return switch (question) {
             case "server" -> CompletableFuture.completedFuture(server.overview());
@@ -220,7 +220,7 @@ public final class Console implements WebPages {
                                 List.of(parameters.text("names", "").split("/", -1)));
             case "node" -> entered(visit).node(parameters.path());
             case "subtrees" -> {
-                Visit asking = entered(visit);
+                ConsoleSession asking = entered(visit);
                 yield server.largestSubtrees().thenComposeAsync(asking::readable, channel.eventLoop());
             }
             case "descendants" -> entered(visit).descendants(parameters.path());
@@ -229,7 +229,7 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> change(
-            Visit visit, FullHttpRequest request, String question, Parameters parameters, Executor port) {
+            ConsoleSession visit, FullHttpRequest request, String question, Parameters parameters, Executor port) {
         byte[] body = ByteBufUtil.getBytes(request.content());
         int bytesMax = question.equals("import") || question.equals("raise") ? importBytesMax : dataBytesMax;
         if (body.length > bytesMax) {
@@ -276,7 +276,7 @@ public final class Console implements WebPages {
         return new Refusal(HttpResponseStatus.NOT_FOUND, "NO_QUESTION", "Unknown console request: " + question + ".");
     }
 
-    private static Visit entered(Visit visit) {
+    private static ConsoleSession entered(ConsoleSession visit) {
         if (visit == null) {
             throw Refusal.ended("This page has no session with the server.");
         }
@@ -293,24 +293,24 @@ public final class Console implements WebPages {
     }
 
     /** The page names the file. No header contains the name of the znode. */
-    private static Answer attachment(byte[] data) {
+    private static AdminHttpResponse attachment(byte[] data) {
         Map<String, String> headers = PageFiles.uncached("application/octet-stream");
         headers.put("content-disposition", "attachment");
-        return new BytesAnswer(HttpResponseStatus.OK, headers, data);
+        return new BytesResponse(HttpResponseStatus.OK, headers, data);
     }
 
-    private static Answer ok(Map<String, ?> fields) {
+    private static AdminHttpResponse ok(Map<String, ?> fields) {
         return json(HttpResponseStatus.OK, fields);
     }
 
-    private static Answer json(HttpResponseStatus status, Map<String, ?> fields) {
-        return new BytesAnswer(
+    private static AdminHttpResponse json(HttpResponseStatus status, Map<String, ?> fields) {
+        return new BytesResponse(
                 status,
                 PageFiles.uncached("application/json"),
                 JsonText.compact(fields).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Answer refused(Throwable failure) {
+    private static AdminHttpResponse refused(Throwable failure) {
         Refusal refusal = Refusal.causeOf(failure);
         return json(refusal.status(), refusal.fields());
     }

@@ -74,7 +74,7 @@ record EnsembleReports(
                 }));
     }
 
-    CompletableFuture<Map<String, Object>> clients(Visit visit, String filter, Caller caller) {
+    CompletableFuture<Map<String, Object>> clients(ConsoleSession visit, String filter, Caller caller) {
         int limit = filter.isEmpty() ? SESSIONS_MAX : SessionCommands.LIMIT_MAX;
         return authorized(
                 visit,
@@ -110,7 +110,7 @@ record EnsembleReports(
                 .toLowerCase(Locale.ROOT);
     }
 
-    CompletableFuture<Map<String, Object>> story(Visit visit, long session, Caller caller) {
+    CompletableFuture<Map<String, Object>> story(ConsoleSession visit, long session, Caller caller) {
         return authorized(
                 visit,
                 caller,
@@ -130,7 +130,7 @@ record EnsembleReports(
 
     /** This server's log has all changes, but only the server of a client knows its address and identity. */
     CompletableFuture<Map<String, Object>> history(
-            Visit visit, Parameters parameters, boolean asSeries, Caller caller) {
+            ConsoleSession visit, Parameters parameters, boolean asSeries, Caller caller) {
         return authorized(
                 visit,
                 caller,
@@ -233,7 +233,8 @@ record EnsembleReports(
     }
 
     /** Each request is checked, because the root's ACL may have changed since the login. */
-    private <T> CompletableFuture<T> authorized(Visit visit, Caller caller, Supplier<CompletableFuture<T>> report) {
+    private <T> CompletableFuture<T> authorized(
+            ConsoleSession visit, Caller caller, Supplier<CompletableFuture<T>> report) {
         if (!config.admin().snapshotAllowed()) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.paddock.server.admin.http.Answer;
+import io.paddock.server.admin.http.AdminHttpResponse;
 import io.paddock.server.admin.http.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -20,7 +20,7 @@ import java.util.Map;
 /**
  * A streaming response of server-sent events, which lasts until either side closes it. Owned by the thread of the port.
  */
-final class EventStream implements Answer {
+final class EventStream implements AdminHttpResponse {
 
     private final Runnable onGone;
     /** What there was to tell before the answer began. */

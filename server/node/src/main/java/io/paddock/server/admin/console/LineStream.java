@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.paddock.server.admin.http.Answer;
+import io.paddock.server.admin.http.AdminHttpResponse;
 import io.paddock.server.admin.http.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * the work by closing the connection. Owned by the thread of the port.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the promise that send returns.
-final class LineStream implements Answer {
+final class LineStream implements AdminHttpResponse {
 
     /** Does a bounded amount of work per piece. */
     interface Source {

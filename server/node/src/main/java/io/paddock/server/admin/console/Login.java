@@ -22,7 +22,7 @@ final class Login {
         this.background = background;
     }
 
-    CompletableFuture<Map<String, Object>> run(Visit visit, String scheme, byte[] credential, Executor port) {
+    CompletableFuture<Map<String, Object>> run(ConsoleSession visit, String scheme, byte[] credential, Executor port) {
         if (!scheme.equals("digest")) {
             return visit.logIn(scheme, credential).thenApply(who -> Map.of("who", who, "verified", true));
         }

@@ -3,7 +3,7 @@ package io.paddock.server.admin.console;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.paddock.server.admin.http.BytesAnswer;
+import io.paddock.server.admin.http.BytesResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -52,7 +52,7 @@ final class PageFiles {
     private final Map<String, byte[]> loaded = new HashMap<>();
 
     /** Null if there is no such file. */
-    BytesAnswer answer(HttpRequest request, String name) {
+    BytesResponse answer(HttpRequest request, String name) {
         String type = TYPES.get(name);
         if (type == null) {
             return null;
@@ -63,10 +63,10 @@ final class PageFiles {
         headers.put("cache-control", "no-cache"); // Asks whether it is still the same, as a new release may be there.
         headers.put("etag", tag);
         if (tag.equals(request.headers().get(HttpHeaderNames.IF_NONE_MATCH))) {
-            return new BytesAnswer(HttpResponseStatus.NOT_MODIFIED, headers, new byte[0]);
+            return new BytesResponse(HttpResponseStatus.NOT_MODIFIED, headers, new byte[0]);
         }
         headers.put("content-type", type);
-        return new BytesAnswer(HttpResponseStatus.OK, headers, content);
+        return new BytesResponse(HttpResponseStatus.OK, headers, content);
     }
 
     /** Returns the headers of a response that may contain znode names or data. */

@@ -206,7 +206,7 @@ final class ServerFields {
                 .filter(connection -> (connection.remoteText() + " " + hex(connection)).contains(filter))
                 .toList();
         List<ConnectionView> shown = matching.subList(0, Math.min(SESSIONS_MAX, matching.size()));
-        Map<Long, ServerView.Holdings> holdings =
+        Map<Long, ServerView.SessionResources> holdings =
                 server.holdings(shown.stream().map(one -> one.session().id()).toList(), 0);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("all", all.size());
@@ -223,7 +223,7 @@ final class ServerFields {
         return "0x" + Long.toHexString(connection.session().id());
     }
 
-    private static Map<String, Object> row(ConnectionView connection, ServerView.Holdings holdings) {
+    private static Map<String, Object> row(ConnectionView connection, ServerView.SessionResources holdings) {
         ConnectionView.Session session = connection.session();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", hex(connection));
@@ -240,7 +240,8 @@ final class ServerFields {
 
     /** What one session holds. */
     Map<String, Object> session(long id) {
-        ServerView.Holdings holdings = server.holdings(List.of(id), PATHS_MAX).get(id);
+        ServerView.SessionResources holdings =
+                server.holdings(List.of(id), PATHS_MAX).get(id);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", "0x" + Long.toHexString(id));
         fields.put("ephemeralCount", holdings.ephemeralCount());

@@ -36,7 +36,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
      *
      * @param visit null if the page has no session
      */
-    void checkLogin(Sender sender, Visit visit) {
+    void checkLogin(Sender sender, ConsoleSession visit) {
         if (visit != null && !visit.credentials().isPresentedBy(sender)) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,
@@ -52,7 +52,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
      *
      * @param visit null if the page has no session
      */
-    void check(Sender sender, Visit visit) {
+    void check(Sender sender, ConsoleSession visit) {
         checkLogin(sender, visit);
         if (!isSatisfiedBy(schemes(visit))) {
             throw new Refusal(HttpResponseStatus.FORBIDDEN, "NO_AUTH", "This server requires authentication. Log in.");
@@ -60,7 +60,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
     }
 
     /** Throws a {@link Refusal} unless the access policy lets this page see the paths of other clients. The visit may be null. */
-    void checkListing(Sender sender, Visit visit) {
+    void checkListing(Sender sender, ConsoleSession visit) {
         Credentials own = visit == null ? new Credentials(sender.address(), null, List.of()) : visit.credentials();
         if (!permissions.mayListPaths(sender.address(), own.withAddress(), visit == null ? null : visit.password())) {
             throw new Refusal(
@@ -71,7 +71,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
     }
 
     private void checkPossible(Sender sender, Stream<String> schemes) {
-        if (data.admit(null, null, sender) == DataAccess.Judgement.CERTIFICATE_REQUIRED) {
+        if (data.admit(null, null, sender) == DataAccess.AccessResult.CERTIFICATE_REQUIRED) {
             throw restricted(Authorization.CERTIFICATE_REQUIRED);
         } else if (!requiredSchemes.contains("digest") && !isSatisfiedBy(schemes)) {
             throw restricted("This server requires authentication with " + String.join(" or ", requiredSchemes)
@@ -81,7 +81,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
         }
     }
 
-    private static Stream<String> schemes(Visit visit) {
+    private static Stream<String> schemes(ConsoleSession visit) {
         return visit == null ? Stream.empty() : visit.identities().stream().map(AuthId::scheme);
     }
 

@@ -48,9 +48,9 @@ final class TreeClient implements Requests {
     private String ended;
 
     /** Asks for a session. */
-    TreeClient(ClientDoor door, Credentials from, Executor port, Listener listener) {
+    TreeClient(InProcessConnector door, Credentials from, Executor port, Listener listener) {
         this.listener = listener;
-        this.line = door.connect(from.address(), from.identities(), new ClientDoor.Visitor() {
+        this.line = door.connect(from.address(), from.identities(), new InProcessConnector.FrameReceiver() {
             @Override
             public void onFrame(byte[] frame) {
                 tell(() -> take(new WireInput(frame)));

@@ -1,9 +1,9 @@
 /**
  * The web console, in which users view and change the server's data. The AdminServer's port serves it.
  *
- * <p>Each open page is a {@link Visit}: an ordinary client of this server, with a session, permissions and limits. It
- * connects through {@link ClientDoor}, speaks the client protocol through {@link TreeClient}, and lasts as long as the
- * page's event stream. {@link Console} handles the requests, {@link Gate} refuses requests from other web sites, and
+ * <p>Each open page is a {@link ConsoleSession}: an ordinary client of this server, with a session, permissions and limits. It
+ * connects through {@link InProcessConnector}, speaks the client protocol through {@link TreeClient}, and lasts as long as the
+ * page's event stream. {@link Console} handles the requests, {@link SameOriginCheck} refuses requests from other web sites, and
  * {@link PageFiles} serves the static files in this package's resources.
  *
  * <p>Work on many znodes is streamed by {@link LineStream}: {@link ChildListing}, and {@link Search}, {@link Export}

@@ -6,8 +6,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.paddock.server.admin.http.Answer;
-import io.paddock.server.admin.http.BytesAnswer;
+import io.paddock.server.admin.http.AdminHttpResponse;
+import io.paddock.server.admin.http.BytesResponse;
 import io.paddock.server.admin.http.WebPages;
 import io.paddock.server.metrics.Family;
 import io.paddock.server.metrics.PrometheusText;
@@ -62,7 +62,7 @@ public final class HealthEndpoints implements WebPages {
     }
 
     @Override
-    public CompletableFuture<Answer> answer(
+    public CompletableFuture<AdminHttpResponse> answer(
             FullHttpRequest request,
             String path,
             Map<String, List<String>> parameters,
@@ -72,11 +72,11 @@ public final class HealthEndpoints implements WebPages {
     }
 
     /** The result completes on the port's thread. */
-    CompletableFuture<Answer> answer(
+    CompletableFuture<AdminHttpResponse> answer(
             HttpMethod method, String path, Map<String, List<String>> parameters, Channel channel, Executor port) {
         if (!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
-            return CompletableFuture.completedFuture(
-                    new BytesAnswer(HttpResponseStatus.METHOD_NOT_ALLOWED, Map.of("allow", "GET, HEAD"), new byte[0]));
+            return CompletableFuture.completedFuture(new BytesResponse(
+                    HttpResponseStatus.METHOD_NOT_ALLOWED, Map.of("allow", "GET, HEAD"), new byte[0]));
         } else if (path.equals(METRICS)) {
             if (!scrapes.tryAcquire()) {
                 return CompletableFuture.completedFuture(unavailable(SCRAPES_MAX + " scrapes are already waiting."));
@@ -92,7 +92,7 @@ public final class HealthEndpoints implements WebPages {
                 text(status.ok() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, status.text()));
     }
 
-    private synchronized CompletableFuture<Answer> scrape(Set<String> names, Channel channel) {
+    private synchronized CompletableFuture<AdminHttpResponse> scrape(Set<String> names, Channel channel) {
         if (next == null) {
             next = CompletableFuture.supplyAsync(this::collect, collector);
         }
@@ -116,16 +116,16 @@ public final class HealthEndpoints implements WebPages {
         }
     }
 
-    private static Answer unavailable(String reason) {
+    private static AdminHttpResponse unavailable(String reason) {
         return text(HttpResponseStatus.SERVICE_UNAVAILABLE, reason);
     }
 
-    static Answer text(HttpResponseStatus status, String line) {
+    static AdminHttpResponse text(HttpResponseStatus status, String line) {
         return response(status, TEXT, line + "\n");
     }
 
-    private static Answer response(HttpResponseStatus status, String type, String body) {
-        return new BytesAnswer(
+    private static AdminHttpResponse response(HttpResponseStatus status, String type, String body) {
+        return new BytesResponse(
                 status,
                 Map.of("content-type", type, "x-content-type-options", "nosniff", "cache-control", "no-store"),
                 body.getBytes(StandardCharsets.UTF_8));

@@ -20,7 +20,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.server.admin.BrowserGuard;
-import io.paddock.server.admin.http.Answer;
+import io.paddock.server.admin.http.AdminHttpResponse;
 import io.paddock.server.admin.http.Https;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -106,7 +106,7 @@ public final class MetricsPort {
         group.shutdownGracefully(0, CLOSE_MS_MAX, TimeUnit.MILLISECONDS).await(CLOSE_MS_MAX);
     }
 
-    private CompletableFuture<Answer> answer(HttpRequest request, Channel channel) {
+    private CompletableFuture<AdminHttpResponse> answer(HttpRequest request, Channel channel) {
         if (request.decoderResult().isFailure()) {
             return refuse(HttpResponseStatus.BAD_REQUEST, "Malformed HTTP request.");
         }
@@ -124,7 +124,7 @@ public final class MetricsPort {
         }
     }
 
-    private static CompletableFuture<Answer> refuse(HttpResponseStatus status, String reason) {
+    private static CompletableFuture<AdminHttpResponse> refuse(HttpResponseStatus status, String reason) {
         return CompletableFuture.completedFuture(HealthEndpoints.text(status, reason));
     }
 

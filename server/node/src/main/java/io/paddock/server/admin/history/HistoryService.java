@@ -156,7 +156,8 @@ public final class HistoryService {
         try {
             long zxid = committedZxid();
             awaitLog();
-            result.complete(work.run(new HistorySource(disk, directories, zxid, memoryBytes, new SearchPace(result))));
+            result.complete(
+                    work.run(new HistorySource(disk, directories, zxid, memoryBytes, new SearchThrottle(result))));
         } catch (Refused | CancellationException e) {
             result.completeExceptionally(e);
         } catch (PastSubtree.Unavailable e) {

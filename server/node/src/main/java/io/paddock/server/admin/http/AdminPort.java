@@ -158,8 +158,8 @@ public final class AdminPort {
         }
         pipeline.addLast(
                 new Uploads(routes, restore),
-                new LargeBodies(routes.pages(), dataBytesMax),
-                new WholeRequests(),
+                new LargeBodyAggregator(routes.pages(), dataBytesMax),
+                new RequestAggregator(),
                 new ChunkedWriteHandler(),
                 new Exchange(routes));
     }

@@ -3,7 +3,7 @@ package io.paddock.server.admin.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.paddock.server.admin.http.DataAccess.Judgement;
+import io.paddock.server.admin.http.DataAccess.AccessResult;
 import io.paddock.server.config.AdminConfig;
 import io.paddock.server.config.ServerConfig;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Authorization {
 
-    /** Explains {@link Judgement#CERTIFICATE_REQUIRED}. */
+    /** Explains {@link AccessResult#CERTIFICATE_REQUIRED}. */
     public static final String CERTIFICATE_REQUIRED =
             "This server requires a client certificate (ssl.clientAuth=need). Set admin.forceHttps=true and"
                     + " admin.needClientAuth=true, and present a certificate that both ssl.trustStore and"
@@ -49,8 +49,8 @@ public final class Authorization {
                 : unchanged;
     }
 
-    static TextAnswer providerUnavailable(String name) {
-        return TextAnswer.failure(
+    static TextResponse providerUnavailable(String name) {
+        return TextResponse.failure(
                 HttpResponseStatus.SERVICE_UNAVAILABLE,
                 name,
                 "The authentication provider cannot decide now; try again later, and see the server log");
@@ -61,11 +61,11 @@ public final class Authorization {
      *
      * @param name of the command, as the request spelled it
      */
-    TextAnswer refusal(String name, HttpHeaders headers, Sender sender) {
+    TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
         if (onClientPort) {
             return null;
         } else if (!headers.contains(HttpHeaderNames.AUTHORIZATION)) {
-            return TextAnswer.failure(HttpResponseStatus.UNAUTHORIZED, name, "Auth info is missing for the command");
+            return TextResponse.failure(HttpResponseStatus.UNAUTHORIZED, name, "Auth info is missing for the command");
         }
         return refusal(name, withCredentials(data::judge, headers, sender.behindProxy(headers, config.access())));
     }
@@ -74,12 +74,12 @@ public final class Authorization {
      * Like {@link #refusal}, for the history, session and maintenance commands. While the root has its default ACL, anyone is authorized. Operators then
      * protect an open port by disabling these commands.
      */
-    TextAnswer refusalOrDisabled(Command command, String name, HttpHeaders headers, Sender sender) {
+    TextResponse refusalOrDisabled(Command command, String name, HttpHeaders headers, Sender sender) {
         AdminConfig admin = config.admin();
         boolean enabled = command.isMaintenance()
                 ? (onClientPort ? admin.clientPortMaintenanceAllowed() : admin.maintenanceAllowed())
                 : (onClientPort ? admin.clientPortDataAllowed() : admin.snapshotAllowed());
-        TextAnswer denied = refusal(name, headers, sender);
+        TextResponse denied = refusal(name, headers, sender);
         if (denied != null || enabled) {
             return denied;
         }
@@ -91,22 +91,22 @@ public final class Authorization {
                     + "; set admin.superUserCommands.enabled=true";
         }
         String hint = command.readsHistory() ? ". paddock history --dir reads the server's files directly." : "";
-        return TextAnswer.failure(
+        return TextResponse.failure(
                 HttpResponseStatus.SERVICE_UNAVAILABLE,
                 name,
                 "The " + command.text() + " command is disabled" + reason + hint);
     }
 
     /** Returns null if the sender may run a command that lists the paths of znodes. */
-    TextAnswer listingRefusal(Command command, String name, HttpHeaders headers, Sender sender) {
+    TextResponse listingRefusal(Command command, String name, HttpHeaders headers, Sender sender) {
         Sender client = sender.behindProxy(headers, config.access());
-        Judgement judgement = onClientPort ? Judgement.ALLOWED : data.admit(null, null, client);
-        if (judgement == Judgement.SCHEME_REQUIRED && isWhitelisted(command)) {
-            judgement = Judgement.ALLOWED;
-        } else if (judgement == Judgement.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
+        AccessResult judgement = onClientPort ? AccessResult.ALLOWED : data.admit(null, null, client);
+        if (judgement == AccessResult.SCHEME_REQUIRED && isWhitelisted(command)) {
+            judgement = AccessResult.ALLOWED;
+        } else if (judgement == AccessResult.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             judgement = withCredentials(data::admit, headers, client);
         }
-        if (judgement == Judgement.ALLOWED && config.access().policyFile() != null && !onClientPort) {
+        if (judgement == AccessResult.ALLOWED && config.access().policyFile() != null && !onClientPort) {
             judgement = headers.contains(HttpHeaderNames.AUTHORIZATION)
                     ? withCredentials(data::judgeListing, headers, client)
                     : data.judgeListing(null, null, client);
@@ -121,8 +121,8 @@ public final class Authorization {
                 && (whitelist.contains("*") || whitelist.stream().anyMatch(word -> Command.named(word) == command));
     }
 
-    private static Judgement withCredentials(Check<Judgement> check, HttpHeaders headers, Sender sender) {
-        return withCredentials(check, headers, sender, Judgement.NOT_AUTHENTICATED);
+    private static AccessResult withCredentials(Check<AccessResult> check, HttpHeaders headers, Sender sender) {
+        return withCredentials(check, headers, sender, AccessResult.NOT_AUTHENTICATED);
     }
 
     private static <T> T withCredentials(Check<T> check, HttpHeaders headers, Sender sender, T ifMalformed) {
@@ -132,25 +132,25 @@ public final class Authorization {
         return words.length <= 2 ? check.of(words[0], credential, sender) : ifMalformed;
     }
 
-    private TextAnswer refusal(String name, Judgement judgement) {
+    private TextResponse refusal(String name, AccessResult judgement) {
         return switch (judgement) {
             case ALLOWED -> null;
-            case NOT_AUTHORIZED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
+            case NOT_AUTHORIZED -> TextResponse.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
             case NOT_GRANTED ->
-                TextAnswer.failure(
+                TextResponse.failure(
                         HttpResponseStatus.FORBIDDEN,
                         name,
                         "Not authorized by the access policy. Use an address in its networks, and the super user or a grant on /");
             case ACL_UNKNOWN ->
-                TextAnswer.failure(
+                TextResponse.failure(
                         HttpResponseStatus.SERVICE_UNAVAILABLE,
                         name,
                         "Not authorized: this server does not have the ensemble's data yet, so it cannot check the ACL of /."
                                 + " Wait until it has synchronized, or authenticate as the super user");
-            case NOT_AUTHENTICATED -> TextAnswer.failure(HttpResponseStatus.UNAUTHORIZED, name, "Not authenticated");
-            case CERTIFICATE_REQUIRED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, CERTIFICATE_REQUIRED);
+            case NOT_AUTHENTICATED -> TextResponse.failure(HttpResponseStatus.UNAUTHORIZED, name, "Not authenticated");
+            case CERTIFICATE_REQUIRED -> TextResponse.failure(HttpResponseStatus.FORBIDDEN, name, CERTIFICATE_REQUIRED);
             case SCHEME_REQUIRED ->
-                TextAnswer.failure(
+                TextResponse.failure(
                         HttpResponseStatus.FORBIDDEN,
                         name,
                         "This server requires authentication with "

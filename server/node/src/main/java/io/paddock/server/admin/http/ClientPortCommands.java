@@ -67,7 +67,7 @@ public final class ClientPortCommands {
         if (!places.tryAcquire()) {
             String reason = "The server is running " + COMMANDS_MAX + " other commands; try again later";
             send(
-                    TextAnswer.failure(HttpResponseStatus.TOO_MANY_REQUESTS, "", reason),
+                    TextResponse.failure(HttpResponseStatus.TOO_MANY_REQUESTS, "", reason),
                     channel,
                     new CompletableFuture<>());
             return;
@@ -84,7 +84,7 @@ public final class ClientPortCommands {
                 .exceptionally(failure -> {
                     LOG.warn("An admin request from {} failed", channel.remoteAddress(), failure);
                     send(
-                            TextAnswer.failure(
+                            TextResponse.failure(
                                     HttpResponseStatus.INTERNAL_SERVER_ERROR, "", "Internal error; see the server log"),
                             channel,
                             ended);
@@ -92,14 +92,15 @@ public final class ClientPortCommands {
                 });
     }
 
-    private void send(Answer answer, Channel channel, CompletableFuture<Void> ended) {
-        Answer.Text text = answer.text();
+    private void send(AdminHttpResponse answer, Channel channel, CompletableFuture<Void> ended) {
+        AdminHttpResponse.Text text = answer.text();
         ended.thenRun(text.onEnd()).thenRun(channel::close);
         sendPage(text, StandardCharsets.UTF_8.encode(text.first()), channel, ended);
     }
 
     /** The following page is made only after the socket has accepted this one. */
-    private void sendPage(Answer.Text text, ByteBuffer left, Channel channel, CompletableFuture<Void> ended) {
+    private void sendPage(
+            AdminHttpResponse.Text text, ByteBuffer left, Channel channel, CompletableFuture<Void> ended) {
         ByteBuffer piece = left.hasRemaining() || !text.rest().hasNext()
                 ? left
                 : StandardCharsets.UTF_8.encode(text.rest().next());

@@ -9,8 +9,8 @@ import io.paddock.server.admin.policy.AccessCommand;
 import io.paddock.server.admin.sessions.SessionCommands;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
+import io.paddock.server.config.parse.RedactedConfig;
 import io.paddock.server.config.parse.Setting;
-import io.paddock.server.config.parse.ShownText;
 import io.paddock.server.metrics.Metrics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +70,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
             case ENVIRONMENT -> fields.putAll(EnvironmentText.values());
             case GET_TRACE_MASK -> fields.put("tracemask", words.traceMask().get());
             case HASH -> fields.put("digests", digests());
-            case INITIAL_CONFIGURATION -> fields.put("initial_configuration", ShownText.of(config.text()));
+            case INITIAL_CONFIGURATION -> fields.put("initial_configuration", RedactedConfig.of(config.text()));
             case IS_READ_ONLY -> fields.put("read_only", server.mode() == Mode.READ_ONLY);
             case LAST_SNAPSHOT -> {
                 ServerView.SnapshotView last = server.lastSnapshot();

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 public interface DataAccess {
 
     /** The result of an access check. */
-    enum Judgement {
+    enum AccessResult {
         /** All permissions, which is what the whole of the data takes. */
         ALLOWED,
         NOT_AUTHENTICATED,
@@ -30,7 +30,7 @@ public interface DataAccess {
      *
      * @param zxid the snapshot contains all transactions up to this zxid
      */
-    record Taken(Path file, long zxid) {}
+    record WrittenSnapshot(Path file, long zxid) {}
 
     /**
      * Asks the custom provider of this scheme, without waiting. Without such a provider the result is ready at once.
@@ -44,17 +44,17 @@ public interface DataAccess {
      *
      * @param credential the bytes that came, in the form of the scheme, such as {@code user:password}
      */
-    Judgement judge(String scheme, byte[] credential, Sender sender);
+    AccessResult judge(String scheme, byte[] credential, Sender sender);
 
     /**
      * Decides whether the client port would serve this sender at all. ACLs are not checked.
      *
      * @param scheme null if the sender gave no credentials
      */
-    Judgement admit(String scheme, byte[] credential, Sender sender);
+    AccessResult admit(String scheme, byte[] credential, Sender sender);
 
     /** Decides whether the access policy lets the sender see the paths of all clients. The scheme may be null. */
-    Judgement judgeListing(String scheme, byte[] credential, Sender sender);
+    AccessResult judgeListing(String scheme, byte[] credential, Sender sender);
 
     /** Returns the identities that a client port would give the sender for its certificate; empty if there are none. */
     List<AuthId> certificateIdentities(Sender sender);
@@ -64,7 +64,7 @@ public interface DataAccess {
      *
      * @return null if another snapshot is being written, and cannot be waited for
      */
-    CompletableFuture<Taken> takeSnapshot();
+    CompletableFuture<WrittenSnapshot> takeSnapshot();
 
     /** Why no snapshot can be restored here, whoever asks; null if one can. */
     String whyNoRestore();

@@ -71,7 +71,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             return;
         } else if (hasUnknownExpectation(request)) {
             ended = true;
-            TextAnswer.sentence(HttpResponseStatus.EXPECTATION_FAILED, "The header Expect must be 100-continue.")
+            TextResponse.sentence(HttpResponseStatus.EXPECTATION_FAILED, "The header Expect must be 100-continue.")
                     .sendLast(context);
             return;
         }
@@ -81,7 +81,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         }
         boolean bodiless = request.method().equals(HttpMethod.HEAD);
-        CompletableFuture<Answer> answer = routes.answer(request, context.channel(), context.executor());
+        CompletableFuture<AdminHttpResponse> answer = routes.answer(request, context.channel(), context.executor());
         boolean keepAlive = HttpUtil.isKeepAlive(request) && (answer.isDone() || routes.mayTakeItsTime(request));
         ended = !keepAlive;
         answer.whenComplete((ready, failure) -> {
@@ -112,11 +112,11 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static void failed(ChannelHandlerContext context, Throwable failure) {
         LOG.warn("An AdminServer request failed", failure);
-        TextAnswer.sentence(HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal error; see the server log.")
+        TextResponse.sentence(HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal error; see the server log.")
                 .sendLast(context);
     }
 
-    private void send(ChannelHandlerContext context, Answer answer, boolean keepAlive, boolean bodiless) {
+    private void send(ChannelHandlerContext context, AdminHttpResponse answer, boolean keepAlive, boolean bodiless) {
         answer.send(context, keepAlive, bodiless).addListener(sent -> {
             answering = false;
             ChannelHandlerContext first = context.pipeline().context(RequestDeadline.class);
@@ -146,21 +146,21 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
-    private static TextAnswer malformed(Throwable cause) {
+    private static TextResponse malformed(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return TextAnswer.sentence(HttpResponseStatus.REQUEST_URI_TOO_LONG, "The request line is too long.");
+            return TextResponse.sentence(HttpResponseStatus.REQUEST_URI_TOO_LONG, "The request line is too long.");
         } else if (cause instanceof TooLongHttpHeaderException || cause instanceof TooLongFrameException) {
-            return TextAnswer.sentence(
+            return TextResponse.sentence(
                     HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE, "The headers of the request are too long.");
         }
-        return TextAnswer.sentence(HttpResponseStatus.BAD_REQUEST, "Malformed HTTP request.");
+        return TextResponse.sentence(HttpResponseStatus.BAD_REQUEST, "Malformed HTTP request.");
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event == RequestDeadline.TOO_SLOW) {
             ended = true;
-            TextAnswer.sentence(
+            TextResponse.sentence(
                             HttpResponseStatus.REQUEST_TIMEOUT, "Timed out reading the request (admin.idleTimeout).")
                     .sendLast(context);
         } else {

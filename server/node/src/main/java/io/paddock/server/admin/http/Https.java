@@ -8,8 +8,8 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.ssl.SslHandler;
 import io.paddock.server.metrics.LogLimiter;
-import io.paddock.server.tls.FirstByte;
 import io.paddock.server.tls.LiveTls;
+import io.paddock.server.tls.TlsDetector;
 import io.paddock.server.tls.TlsGuard;
 import java.net.InetSocketAddress;
 import org.slf4j.Logger;
@@ -26,8 +26,8 @@ public record Https(LiveTls tls, boolean plainToo, String portName) {
     private static final Logger LOG = LoggerFactory.getLogger(Https.class);
     private static final LogLimiter FAILURES = new LogLimiter(10, " (and %s more since the last line)");
 
-    /** Adds the {@code Strict-Transport-Security} header, which tells browsers to use only HTTPS. */
-    private static final class Strict extends ChannelOutboundHandlerAdapter {
+    /** Adds the {@code HstsHandler-Transport-Security} header, which tells browsers to use only HTTPS. */
+    private static final class HstsHandler extends ChannelOutboundHandlerAdapter {
 
         @Override
         @SuppressWarnings("FutureReturnValueIgnored") // It is the promise.
@@ -41,13 +41,13 @@ public record Https(LiveTls tls, boolean plainToo, String portName) {
 
     /** Appends what decrypts. */
     public void appendTo(ChannelPipeline pipeline, InetSocketAddress client) {
-        pipeline.addLast(plainToo ? new FirstByte(() -> tls.serverHandler(client)) : tls.serverHandler(client));
+        pipeline.addLast(plainToo ? new TlsDetector(() -> tls.serverHandler(client)) : tls.serverHandler(client));
         pipeline.addLast(new TlsGuard("HTTP client", reason -> warn(client, reason)));
     }
 
     /** To stand behind the codec. */
     static void appendHeaderTo(ChannelPipeline pipeline) {
-        pipeline.addLast(new Strict());
+        pipeline.addLast(new HstsHandler());
     }
 
     private void warn(InetSocketAddress client, String reason) {

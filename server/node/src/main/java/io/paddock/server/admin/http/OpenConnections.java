@@ -25,7 +25,7 @@ final class OpenConnections extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext context) {
         open++;
         if (open > MAX) {
-            LastWord.endAfter(context.writeAndFlush(Unpooled.wrappedBuffer(REFUSAL)));
+            LingeringClose.endAfter(context.writeAndFlush(Unpooled.wrappedBuffer(REFUSAL)));
         } else {
             context.fireChannelActive();
         }

@@ -34,20 +34,20 @@ final class RestoreCommand {
     }
 
     /** Null if the snapshot may come. Said before it is sent. */
-    TextAnswer refusal(String name, HttpHeaders headers, Sender sender) {
-        TextAnswer refusal = authorization.refusal(name, headers, sender);
+    TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
+        TextResponse refusal = authorization.refusal(name, headers, sender);
         if (refusal != null) {
             return refusal;
         } else if (!config.admin().restoreAllowed()) {
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
                     name,
                     "The restore command is disabled (admin.restore.enabled=false)");
         } else if (data.whyNoRestore() != null) {
-            return TextAnswer.failure(HttpResponseStatus.CONFLICT, name, data.whyNoRestore());
+            return TextResponse.failure(HttpResponseStatus.CONFLICT, name, data.whyNoRestore());
         } else if (!rate.allows(System.nanoTime())) {
             counters.increment(Metric.RESTORE_RATE_LIMITED_COUNT);
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.TOO_MANY_REQUESTS,
                     name,
                     "The last restore was less than admin.rateLimiterIntervalInMS ago");
@@ -65,7 +65,7 @@ final class RestoreCommand {
      *
      * @param port the thread that goes on when it is done
      */
-    CompletableFuture<Answer> run(String name, Path snapshot, Executor port) {
+    CompletableFuture<AdminHttpResponse> run(String name, Path snapshot, Executor port) {
         long startNanos = System.nanoTime();
         return data.restore(snapshot)
                 .handleAsync(
@@ -75,7 +75,7 @@ final class RestoreCommand {
                             }
                             counters.record(
                                     Metric.RESTORE_TIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-                            return TextAnswer.success(Command.RESTORE, Map.of("last_zxid", zxid));
+                            return TextResponse.success(Command.RESTORE, Map.of("last_zxid", zxid));
                         },
                         port);
     }
@@ -86,9 +86,9 @@ final class RestoreCommand {
     }
 
     /** It came to nothing: who tries again need not wait. */
-    TextAnswer failed(String name, String error) {
+    TextResponse failed(String name, String error) {
         rate.forget();
         counters.increment(Metric.RESTORE_ERROR_COUNT);
-        return TextAnswer.failure(HttpResponseStatus.INTERNAL_SERVER_ERROR, name, error);
+        return TextResponse.failure(HttpResponseStatus.INTERNAL_SERVER_ERROR, name, error);
     }
 }

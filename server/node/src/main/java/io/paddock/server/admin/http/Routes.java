@@ -58,7 +58,7 @@ record Routes(
      *
      * @param port its thread, which completes what is answered later
      */
-    CompletableFuture<Answer> answer(FullHttpRequest request, Channel channel, Executor port) {
+    CompletableFuture<AdminHttpResponse> answer(FullHttpRequest request, Channel channel, Executor port) {
         if (plainRequests != null && !Https.isEncrypted(channel)) {
             plainRequests.run();
         }
@@ -69,20 +69,20 @@ record Routes(
             path = uri.path();
             parameters = new LinkedHashMap<>(uri.parameters());
         } catch (IllegalArgumentException broken) {
-            return now(TextAnswer.sentence(
+            return now(TextResponse.sentence(
                     HttpResponseStatus.BAD_REQUEST, "The URL contains an invalid percent-encoding."));
         }
-        TextAnswer foreign = foreignPageRefusal(request, path);
+        TextResponse foreign = foreignPageRefusal(request, path);
         WebPages page = WebPages.serving(pages, path);
         if (foreign != null) {
             return now(foreign);
         } else if (page != null) {
             return page.answer(request, path, parameters, channel, port);
         } else if (path.equals("/") && hasConsole() && wantsConsole(request)) {
-            return now(TextAnswer.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
+            return now(TextResponse.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
                     .with(Map.of("location", WebPages.START)));
         }
-        TextAnswer elsewhere = withoutCommand(request.method(), path);
+        TextResponse elsewhere = withoutCommand(request.method(), path);
         if (elsewhere != null) {
             return now(elsewhere);
         }
@@ -90,12 +90,12 @@ record Routes(
         List<String> instance = parameters.remove("instance");
         if (instance != null && !instance.equals(List.of(commands.words().instance()))) {
             return now(
-                    TextAnswer.failure(
+                    TextResponse.failure(
                             HttpResponseStatus.MISDIRECTED_REQUEST,
                             name,
                             "The command reached another server, or the server has restarted. Nothing was changed. Use an address that leads to only one server"));
         }
-        TextAnswer refusal = refusal(name, request.method());
+        TextResponse refusal = refusal(name, request.method());
         if (refusal != null) {
             return now(refusal);
         }
@@ -115,7 +115,7 @@ record Routes(
         return authorization.askProvider(request.headers(), Sender.of(channel));
     }
 
-    private CompletableFuture<Answer> answerCommand(
+    private CompletableFuture<AdminHttpResponse> answerCommand(
             String name,
             FullHttpRequest request,
             Map<String, List<String>> parameters,
@@ -126,7 +126,7 @@ record Routes(
             return now(Authorization.providerUnavailable(name));
         }
         Command command = Command.named(name);
-        TextAnswer denied =
+        TextResponse denied =
                 command.listsPaths() ? authorization.listingRefusal(command, name, request.headers(), sender) : null;
         if (denied != null) {
             return now(denied);
@@ -150,25 +150,26 @@ record Routes(
                 return CompletableFuture.supplyAsync(() -> report(command, name, version), reports)
                         .whenCompleteAsync((answer, failure) -> {}, port);
             }
-            return now(TextAnswer.success(command, commands.run(command, parameters)));
+            return now(TextResponse.success(command, commands.run(command, parameters)));
         } catch (IllegalStateException | RejectedExecutionException unanswered) {
             return now(tooBusy(command, name, unanswered));
         }
     }
 
     /** The list can name any znode, whatever its ACL. So it needs the same permissions as a snapshot. */
-    private CompletableFuture<Answer> largestSubtrees(String name, HttpRequest request, Sender sender, Executor port) {
-        TextAnswer denied = authorization.refusal(name, request.headers(), sender);
+    private CompletableFuture<AdminHttpResponse> largestSubtrees(
+            String name, HttpRequest request, Sender sender, Executor port) {
+        TextResponse denied = authorization.refusal(name, request.headers(), sender);
         return denied != null
                 ? now(denied)
                 : commands.largestSubtrees()
-                        .<Answer>thenApply(fields -> TextAnswer.success(Command.LARGEST_SUBTREES, fields))
+                        .<AdminHttpResponse>thenApply(fields -> TextResponse.success(Command.LARGEST_SUBTREES, fields))
                         .whenCompleteAsync((answer, failure) -> {}, port);
     }
 
-    private CompletableFuture<Answer> readSessions(
+    private CompletableFuture<AdminHttpResponse> readSessions(
             Command command, HttpRequest request, Map<String, List<String>> query, Sender sender) {
-        TextAnswer denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
+        TextResponse denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
         HttpVersion version = request.protocolVersion();
         if (denied != null) {
             return now(denied);
@@ -176,9 +177,9 @@ record Routes(
         return CompletableFuture.supplyAsync(() -> sessionReport(command, query, version), reports);
     }
 
-    private CompletableFuture<Answer> readHistory(
+    private CompletableFuture<AdminHttpResponse> readHistory(
             Command command, HttpRequest request, Map<String, List<String>> query, Sender sender, Channel channel) {
-        TextAnswer denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
+        TextResponse denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
         HttpVersion version = request.protocolVersion();
         if (denied != null) {
             return now(denied);
@@ -187,37 +188,37 @@ record Routes(
                     command,
                     history.search(query),
                     channel,
-                    page -> LongAnswer.of(TextAnswer.fields(command, page), version));
+                    page -> StreamingResponse.of(TextResponse.fields(command, page), version));
         }
         return whenSearched(
                 command,
                 history.export(query),
                 channel,
-                export -> LongAnswer.ofPieces(export.text(), version, export.release()));
+                export -> StreamingResponse.ofPieces(export.text(), version, export.release()));
     }
 
     /** A client ends its search by closing the connection. */
     @SuppressWarnings("FutureReturnValueIgnored") // The returned future has the outcome.
-    private static <T> CompletableFuture<Answer> whenSearched(
-            Command command, CompletableFuture<T> search, Channel channel, Function<T, Answer> answer) {
+    private static <T> CompletableFuture<AdminHttpResponse> whenSearched(
+            Command command, CompletableFuture<T> search, Channel channel, Function<T, AdminHttpResponse> answer) {
         ChannelFutureListener cancel = closed -> search.cancel(false);
         channel.closeFuture().addListener(cancel);
         return search.handle((result, failure) -> {
             channel.closeFuture().removeListener(cancel);
             if (failure instanceof HistoryService.Refused refused) {
-                return TextAnswer.failure(
+                return TextResponse.failure(
                         HttpResponseStatus.valueOf(refused.status()), command.text(), refused.getMessage());
             }
             return failure == null
                     ? answer.apply(result)
-                    : TextAnswer.failure(
+                    : TextResponse.failure(
                             HttpResponseStatus.SERVICE_UNAVAILABLE, command.text(), "The search was cancelled");
         });
     }
 
-    private CompletableFuture<Answer> maintain(
+    private CompletableFuture<AdminHttpResponse> maintain(
             Command command, String name, FullHttpRequest request, Map<String, List<String>> query, Sender sender) {
-        TextAnswer denied = authorization.refusalOrDisabled(command, name, request.headers(), sender);
+        TextResponse denied = authorization.refusalOrDisabled(command, name, request.headers(), sender);
         if (denied != null) {
             return now(denied);
         }
@@ -225,21 +226,21 @@ record Routes(
         try {
             call = MaintenanceCommands.parse(command.text(), query, ByteBufUtil.getBytes(request.content()));
         } catch (IllegalArgumentException invalid) {
-            return now(TextAnswer.failure(HttpResponseStatus.BAD_REQUEST, name, invalid.getMessage()));
+            return now(TextResponse.failure(HttpResponseStatus.BAD_REQUEST, name, invalid.getMessage()));
         }
         return CompletableFuture.supplyAsync(() -> run(call, command, name), maintenanceThread);
     }
 
-    private Answer run(MaintenanceCommands.Call call, Command command, String name) {
+    private AdminHttpResponse run(MaintenanceCommands.Call call, Command command, String name) {
         try {
             synchronized (maintenance) { // The AdminServer and the client port each have a thread.
-                return TextAnswer.success(command, call.run(maintenance));
+                return TextResponse.success(command, call.run(maintenance));
             }
         } catch (MaintenanceFailure failure) {
-            return TextAnswer.failure(HttpResponseStatus.CONFLICT, name, failure.getMessage());
+            return TextResponse.failure(HttpResponseStatus.CONFLICT, name, failure.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "This server is stopping");
+            return TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "This server is stopping");
         }
     }
 
@@ -247,7 +248,7 @@ record Routes(
      * Returns null unless a foreign web page may have sent the request. Other sites may link to commands that only read: the
      * browser does not show them the response.
      */
-    TextAnswer foreignPageRefusal(HttpRequest request, String path) {
+    TextResponse foreignPageRefusal(HttpRequest request, String path) {
         String reason = browsers.hostRefusal(request.headers());
         Command command = Command.named(nameIn(path));
         if (reason == null
@@ -256,37 +257,38 @@ record Routes(
                 && BrowserGuard.isCrossSite(request.headers())) {
             reason = "Cross-site requests may not run the command " + command.text() + ".";
         }
-        return reason == null ? null : TextAnswer.sentence(HttpResponseStatus.FORBIDDEN, reason);
+        return reason == null ? null : TextResponse.sentence(HttpResponseStatus.FORBIDDEN, reason);
     }
 
     /** On the thread of the reports. */
-    private Answer report(Command command, String name, HttpVersion version) {
+    private AdminHttpResponse report(Command command, String name, HttpVersion version) {
         if (!commands.canAnswer(command)) { // It may have waited.
-            return TextAnswer.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
+            return TextResponse.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
         }
         try {
-            return LongAnswer.of(TextAnswer.fields(command, commands.run(command, Map.of())), version);
+            return StreamingResponse.of(TextResponse.fields(command, commands.run(command, Map.of())), version);
         } catch (ReportTooLong tooLong) {
-            return TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, tooLong.getMessage());
+            return TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, tooLong.getMessage());
         } catch (IllegalStateException unanswered) {
             return tooBusy(command, name, unanswered);
         }
     }
 
     /** On the thread of the reports. */
-    private Answer sessionReport(Command command, Map<String, List<String>> parameters, HttpVersion version) {
+    private AdminHttpResponse sessionReport(
+            Command command, Map<String, List<String>> parameters, HttpVersion version) {
         try {
-            return LongAnswer.of(TextAnswer.fields(command, commands.run(command, parameters)), version);
+            return StreamingResponse.of(TextResponse.fields(command, commands.run(command, parameters)), version);
         } catch (IllegalArgumentException invalid) {
-            return TextAnswer.failure(HttpResponseStatus.BAD_REQUEST, command.text(), invalid.getMessage());
+            return TextResponse.failure(HttpResponseStatus.BAD_REQUEST, command.text(), invalid.getMessage());
         } catch (IllegalStateException unanswered) {
             return tooBusy(command, command.text(), unanswered);
         }
     }
 
-    private static TextAnswer tooBusy(Command command, String name, RuntimeException why) {
+    private static TextResponse tooBusy(Command command, String name, RuntimeException why) {
         LOG.warn("AdminServer command {} failed: {}", command.text(), why.getMessage());
-        return TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer");
+        return TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer");
     }
 
     /** Whether it brings a snapshot to be restored. */
@@ -331,24 +333,24 @@ record Routes(
         return path.startsWith(commandUrl + "/") ? path.substring(commandUrl.length() + 1) : "";
     }
 
-    private static CompletableFuture<Answer> now(Answer answer) {
+    private static CompletableFuture<AdminHttpResponse> now(AdminHttpResponse answer) {
         return CompletableFuture.completedFuture(answer);
     }
 
     /** Null for what is below the URL of the commands. */
-    private TextAnswer withoutCommand(HttpMethod method, String path) {
+    private TextResponse withoutCommand(HttpMethod method, String path) {
         if (method.equals(HttpMethod.TRACE)) {
-            return TextAnswer.sentence(HttpResponseStatus.FORBIDDEN, "The TRACE method is not allowed.");
+            return TextResponse.sentence(HttpResponseStatus.FORBIDDEN, "The TRACE method is not allowed.");
         } else if (method.equals(HttpMethod.OPTIONS)) {
-            return TextAnswer.page("");
+            return TextResponse.page("");
         } else if (!METHODS.contains(method)) {
-            return TextAnswer.sentence(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method not allowed; use GET.");
+            return TextResponse.sentence(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method not allowed; use GET.");
         } else if (path.equals(commandUrl) || path.equals(commandUrl + "/")) {
-            return TextAnswer.page(list());
+            return TextResponse.page(list());
         }
         return path.startsWith(commandUrl + "/")
                 ? null
-                : TextAnswer.sentence(HttpResponseStatus.NOT_FOUND, "The commands are at " + commandUrl + "/.");
+                : TextResponse.sentence(HttpResponseStatus.NOT_FOUND, "The commands are at " + commandUrl + "/.");
     }
 
     private String list() {
@@ -360,30 +362,30 @@ record Routes(
     }
 
     /** Null if the command can be run. Two of these have status 200, as with ZooKeeper: programs read the error. */
-    private TextAnswer refusal(String name, HttpMethod method) {
+    private TextResponse refusal(String name, HttpMethod method) {
         Command command = Command.named(name);
         if (command == null) {
-            return TextAnswer.failure(HttpResponseStatus.OK, name, "Unknown command: " + name);
+            return TextResponse.failure(HttpResponseStatus.OK, name, "Unknown command: " + name);
         } else if (snapshots == null && (command == Command.SNAPSHOT || command == Command.RESTORE)) {
-            return TextAnswer.failure(HttpResponseStatus.BAD_REQUEST, name, "Only the AdminServer has this command");
+            return TextResponse.failure(HttpResponseStatus.BAD_REQUEST, name, "Only the AdminServer has this command");
         } else if (command == Command.RESTORE) {
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
                     name,
                     "This command requires POST, with a snapshot as the request body");
         } else if (command.isMaintenance()) {
             // Unlike below, the status shows the failure: no older program expects 200.
             if (!method.equals(HttpMethod.POST)) {
-                return TextAnswer.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires POST");
+                return TextResponse.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires POST");
             }
             return commands.canAnswer(command)
                     ? null
-                    : TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, Commands.NOT_SERVING);
+                    : TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, Commands.NOT_SERVING);
         } else if (method.equals(HttpMethod.POST)) {
-            return TextAnswer.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires GET");
+            return TextResponse.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires GET");
         }
         return command.readsHistory() || commands.canAnswer(command) // The search has a better reason to give.
                 ? null
-                : TextAnswer.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
+                : TextResponse.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
     }
 }

@@ -40,15 +40,15 @@ final class SnapshotCommand {
      * @param name by which the command was asked
      * @param port the thread that goes on when the snapshot is written
      */
-    CompletableFuture<Answer> run(
+    CompletableFuture<AdminHttpResponse> run(
             String name, HttpHeaders headers, Sender sender, Map<String, List<String>> parameters, Executor port) {
-        TextAnswer refusal = refusal(name, headers, sender);
+        TextResponse refusal = refusal(name, headers, sender);
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
         }
-        CompletableFuture<DataAccess.Taken> taking = data.takeSnapshot();
+        CompletableFuture<DataAccess.WrittenSnapshot> taking = data.takeSnapshot();
         if (taking == null) {
-            return CompletableFuture.completedFuture(TextAnswer.failure(
+            return CompletableFuture.completedFuture(TextResponse.failure(
                     HttpResponseStatus.SERVICE_UNAVAILABLE, name, "Another snapshot is being written"));
         }
         boolean streaming =
@@ -56,10 +56,10 @@ final class SnapshotCommand {
         return taking.thenApplyAsync(taken -> answer(name, taken, streaming), port);
     }
 
-    private Answer answer(String name, DataAccess.Taken taken, boolean streaming) {
+    private AdminHttpResponse answer(String name, DataAccess.WrittenSnapshot taken, boolean streaming) {
         if (taken == null) {
             counters.increment(Metric.SNAPSHOT_ERROR_COUNT);
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR,
                     name,
                     "The snapshot could not be written; see the server log");
@@ -70,28 +70,28 @@ final class SnapshotCommand {
                 "snapshot_size",
                 Long.toString(taken.file().toFile().length()));
         return streaming
-                ? new FileAnswer(taken.file().toFile(), headers)
-                : TextAnswer.success(Command.SNAPSHOT, Map.of()).with(headers);
+                ? new FileResponse(taken.file().toFile(), headers)
+                : TextResponse.success(Command.SNAPSHOT, Map.of()).with(headers);
     }
 
     /** Null if it may go on. */
-    private TextAnswer refusal(String name, HttpHeaders headers, Sender sender) {
-        TextAnswer refusal = authorization.refusal(name, headers, sender);
+    private TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
+        TextResponse refusal = authorization.refusal(name, headers, sender);
         if (refusal != null) {
             return refusal;
         } else if (!config.admin().snapshotAllowed()) {
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
                     name,
                     "The snapshot command is disabled (admin.snapshot.enabled=false)");
         } else if (!config.storage().lastZxidInSnapshot()) {
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR,
                     name,
                     "With serializeLastProcessedZxid.enabled=false a snapshot could not be restored");
         } else if (!rate.allows(System.nanoTime())) {
             counters.increment(Metric.SNAPSHOT_RATE_LIMITED_COUNT);
-            return TextAnswer.failure(
+            return TextResponse.failure(
                     HttpResponseStatus.TOO_MANY_REQUESTS,
                     name,
                     "Snapshot requests are rate limited (admin.rateLimiterIntervalInMS); try again later");

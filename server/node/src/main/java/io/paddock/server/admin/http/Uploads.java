@@ -66,7 +66,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
 
     private void authenticate(ChannelHandlerContext context, HttpRequest request) {
         name = routes.nameOf(request);
-        TextAnswer foreign = routes.foreignPageRefusal(request, Routes.pathOf(request));
+        TextResponse foreign = routes.foreignPageRefusal(request, Routes.pathOf(request));
         if (foreign != null) {
             ReferenceCountUtil.release(request);
             end(context, foreign);
@@ -113,7 +113,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     @SuppressWarnings(
             "FutureReturnValueIgnored") // Whoever cannot be told to go on sends nothing, and runs into the deadline.
     private void begin(ChannelHandlerContext context, HttpRequest request, Sender sender) throws IOException {
-        TextAnswer refusal = sender == null
+        TextResponse refusal = sender == null
                 ? Authorization.providerUnavailable(name)
                 : restore.refusal(name, request.headers(), sender);
         if (refusal != null) {
@@ -154,7 +154,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
                 .whenComplete((answer, failure) -> answer.send(context, false, false));
     }
 
-    private void end(ChannelHandlerContext context, TextAnswer answer) {
+    private void end(ChannelHandlerContext context, TextResponse answer) {
         state = State.ENDING;
         discard();
         answer.sendLast(context);
@@ -191,7 +191,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
             restore.failed(name, "");
             end(
                     context,
-                    TextAnswer.sentence(
+                    TextResponse.sentence(
                             HttpResponseStatus.REQUEST_TIMEOUT, "The upload timed out (admin.idleTimeout)."));
         } else {
             context.fireUserEventTriggered(event);

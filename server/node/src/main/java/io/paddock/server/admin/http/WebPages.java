@@ -29,6 +29,6 @@ public interface WebPages {
      * @param request is only lent for the call
      * @param port its thread, which completes what is answered later
      */
-    CompletableFuture<Answer> answer(
+    CompletableFuture<AdminHttpResponse> answer(
             FullHttpRequest request, String path, Map<String, List<String>> parameters, Channel channel, Executor port);
 }

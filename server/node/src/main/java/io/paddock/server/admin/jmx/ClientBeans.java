@@ -3,7 +3,7 @@ package io.paddock.server.admin.jmx;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.ServerView;
-import io.paddock.server.admin.ServerView.SessionOrder;
+import io.paddock.server.admin.ServerView.SessionAction;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -47,9 +47,9 @@ record ClientBeans(ServerView server) {
                 .text("LastCxid", () -> Zxid.toHex(session.lastCxid()))
                 .text("LastZxid", () -> Zxid.toHex(session.lastZxid()))
                 .time("LastResponseTime", () -> lastResponseMs(session))
-                .action("terminateSession", () -> server.order(session.id(), SessionOrder.END_SESSION))
-                .action("terminateConnection", () -> server.order(session.id(), SessionOrder.CLOSE_CONNECTION))
-                .action("resetCounters", () -> server.order(session.id(), SessionOrder.RESET_STATISTICS));
+                .action("terminateSession", () -> server.order(session.id(), SessionAction.END_SESSION))
+                .action("terminateConnection", () -> server.order(session.id(), SessionAction.CLOSE_CONNECTION))
+                .action("resetCounters", () -> server.order(session.id(), SessionAction.RESET_STATISTICS));
     }
 
     /** It is kept by a clock that counts from somewhere. */

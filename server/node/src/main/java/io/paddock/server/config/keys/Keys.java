@@ -16,7 +16,7 @@ import java.util.Map;
  * The table of all keys and properties that an operator may write: operations, sections 2 (keys of the file), 3
  * (properties), 5 (TLS) and 6 (SASL). A key that is not here is a spelling mistake or somebody else's.
  *
- * <p>Keys with a constant are read by some subject. The others are in {@link UnreadKeys}.
+ * <p>Keys with a constant are read by some subject. The others are in {@link IgnoredKeys}.
  *
  * <p>docs/operations/reference.md is generated from the constants, their comments and the headings between them.
  */
@@ -553,7 +553,7 @@ public final class Keys {
 
     static {
         TlsKeys.addTo(KeyTable.KEYS);
-        UnreadKeys.addTo(KeyTable.KEYS);
+        IgnoredKeys.addTo(KeyTable.KEYS);
     }
 
     /** Keys that go on with anything: an authentication provider, a superuser, the options of a metrics provider. */

@@ -7,7 +7,7 @@ import io.paddock.server.journal.SessionEvent.Disconnected;
 import io.paddock.server.journal.SessionEvent.OfConnection;
 import io.paddock.server.journal.SessionEvent.Refused;
 import io.paddock.server.journal.SessionEvent.SilenceEnded;
-import io.paddock.server.journal.story.Journals.Seen;
+import io.paddock.server.journal.story.Journals.RecordedEvent;
 import io.paddock.server.journal.story.Timeline.Trouble;
 import io.paddock.server.journal.story.Verdict.Cause;
 import io.paddock.server.session.connection.ConnectRefusal;
@@ -42,7 +42,7 @@ final class ExpiryAnalysis {
     private final long timeoutMs;
 
     /** The last event of the client's last connection; null if no journal has a connection. */
-    private final Seen<OfConnection> last;
+    private final RecordedEvent<OfConnection> last;
 
     private final Span window;
 
@@ -60,10 +60,11 @@ final class ExpiryAnalysis {
      * A server may read old packets of an abandoned connection after a pause. So connections are ordered by their first known event, and not by their
      * last packet.
      */
-    private static Seen<OfConnection> lastConnection(Journals journals) {
-        List<Seen<OfConnection>> events = journals.events(OfConnection.class).toList();
-        Seen<OfConnection> newest = null;
-        for (Seen<OfConnection> seen : events) {
+    private static RecordedEvent<OfConnection> lastConnection(Journals journals) {
+        List<RecordedEvent<OfConnection>> events =
+                journals.events(OfConnection.class).toList();
+        RecordedEvent<OfConnection> newest = null;
+        for (RecordedEvent<OfConnection> seen : events) {
             if (!(seen.event() instanceof Disconnected)
                     || newest == null
                     || isSameConnection(seen, newest)
@@ -74,16 +75,16 @@ final class ExpiryAnalysis {
         return newest;
     }
 
-    private static boolean isOnlyEvent(Seen<OfConnection> seen, List<Seen<OfConnection>> events) {
+    private static boolean isOnlyEvent(RecordedEvent<OfConnection> seen, List<RecordedEvent<OfConnection>> events) {
         return events.stream().filter(other -> isSameConnection(seen, other)).count() == 1;
     }
 
-    private static boolean isSameConnection(Seen<OfConnection> one, Seen<OfConnection> other) {
+    private static boolean isSameConnection(RecordedEvent<OfConnection> one, RecordedEvent<OfConnection> other) {
         return one.server().equals(other.server())
                 && one.event().client().address().equals(other.event().client().address());
     }
 
-    private static long activeMs(Seen<OfConnection> seen) {
+    private static long activeMs(RecordedEvent<OfConnection> seen) {
         return seen.event() instanceof Disconnected end ? seen.server().shifted(end.lastActiveMs()) : seen.timeMs();
     }
 
@@ -141,7 +142,7 @@ final class ExpiryAnalysis {
                             "The ensemble failed the client: " + server + " " + troubles(last.server())
                                     + ", so it could not keep the session alive." + OTHER_SERVERS);
         }
-        Optional<Seen<Refused>> refusal = lateRefusal();
+        Optional<RecordedEvent<Refused>> refusal = lateRefusal();
         if (refusal.isPresent()) {
             return verdict(
                     Cause.ENSEMBLE,
@@ -184,7 +185,7 @@ final class ExpiryAnalysis {
     }
 
     /** A refusal in the second half of the window shows that the client was still trying. */
-    private Optional<Seen<Refused>> lateRefusal() {
+    private Optional<RecordedEvent<Refused>> lateRefusal() {
         Span secondHalf = new Span(expiredMs - timeoutMs / 2, expiredMs);
         return journals.events(Refused.class)
                 .filter(seen -> seen.event().reason() != ConnectRefusal.SESSION_ENDED)

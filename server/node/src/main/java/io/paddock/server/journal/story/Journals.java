@@ -21,7 +21,7 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
     static final long CLOCK_TOLERANCE_MS = 100;
 
     /** An event with the server that recorded it. */
-    record Seen<T extends JournalEvent>(Timeline server, T event) {
+    record RecordedEvent<T extends JournalEvent>(Timeline server, T event) {
         long timeMs() {
             return server.timeOf(event);
         }
@@ -50,10 +50,10 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
     }
 
     /** Oldest first. Events of one server at the same time keep their order. */
-    <T extends JournalEvent> Stream<Seen<T>> events(Class<T> type) {
+    <T extends JournalEvent> Stream<RecordedEvent<T>> events(Class<T> type) {
         return servers.stream()
-                .flatMap(server -> server.events(type).map(event -> new Seen<>(server, event)))
-                .sorted(Comparator.comparingLong(Seen::timeMs));
+                .flatMap(server -> server.events(type).map(event -> new RecordedEvent<>(server, event)))
+                .sorted(Comparator.comparingLong(RecordedEvent::timeMs));
     }
 
     boolean areComplete(Span during) {

@@ -11,7 +11,7 @@ import io.paddock.server.journal.SessionEvent.Expired;
 import io.paddock.server.journal.SessionEvent.OfConnection;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.journal.SessionSummary;
-import io.paddock.server.journal.story.Journals.Seen;
+import io.paddock.server.journal.story.Journals.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -72,13 +72,15 @@ public record Story(
     /** Takes one report for each server of the ensemble, from a search for this session alone. */
     public static Story of(long session, List<ServerReport> reports) {
         Journals journals = Journals.of(reports);
-        List<Seen<SessionEvent>> own = journals.events(SessionEvent.class).toList();
+        List<RecordedEvent<SessionEvent>> own =
+                journals.events(SessionEvent.class).toList();
         SessionSummary summary = SessionSummary.of(
-                session, own.stream().<JournalEvent>map(Seen::event).toList());
-        Optional<Seen<Ended>> ended = endOf(journals);
+                session, own.stream().<JournalEvent>map(RecordedEvent::event).toList());
+        Optional<RecordedEvent<Ended>> ended = endOf(journals);
         Optional<Ephemerals> open = ended.isPresent() ? Optional.empty() : ifOpen(session, journals, summary);
         State state = open.isPresent() ? State.OPEN : stateAfter(summary.ending());
-        Optional<Seen<Expired>> expired = journals.events(Expired.class).reduce((earlier, later) -> later);
+        Optional<RecordedEvent<Expired>> expired =
+                journals.events(Expired.class).reduce((earlier, later) -> later);
         long timeoutMs = expired.map(seen -> seen.event().timeoutMs())
                 .or(() -> journals.events(OfConnection.class)
                         .map(seen -> seen.event().client().timeoutMs())
@@ -86,7 +88,7 @@ public record Story(
                 .orElse(0L);
         Verdict verdict = null;
         if (state == State.EXPIRED) {
-            long expiredMs = expired.map(Seen::timeMs)
+            long expiredMs = expired.map(RecordedEvent::timeMs)
                     .orElseGet(() -> ended.orElseThrow().timeMs());
             verdict = new ExpiryAnalysis(journals, expiredMs, timeoutMs).verdict();
         }
@@ -116,9 +118,10 @@ public record Story(
     }
 
     /** Each server applies the same transaction. The leader's entry is preferred, because it is sure to follow the leader's decision. */
-    private static Optional<Seen<Ended>> endOf(Journals journals) {
+    private static Optional<RecordedEvent<Ended>> endOf(Journals journals) {
         return journals.events(Ended.class)
-                .min(Comparator.comparingLong((Seen<Ended> seen) -> seen.event().zxid())
+                .min(Comparator.comparingLong(
+                                (RecordedEvent<Ended> seen) -> seen.event().zxid())
                         .thenComparing(seen ->
                                 seen.server().events(Expired.class).findAny().isEmpty()));
     }
@@ -144,7 +147,7 @@ public record Story(
         };
     }
 
-    private static Span lifeOf(List<Seen<SessionEvent>> events, State state) {
+    private static Span lifeOf(List<RecordedEvent<SessionEvent>> events, State state) {
         if (events.isEmpty()) {
             return new Span(Long.MAX_VALUE, Long.MAX_VALUE);
         }
@@ -155,7 +158,8 @@ public record Story(
                         : events.get(events.size() - 1).timeMs());
     }
 
-    private static List<Line> lines(Journals journals, Span life, Optional<Seen<Ended>> ended, List<String> notes) {
+    private static List<Line> lines(
+            Journals journals, Span life, Optional<RecordedEvent<Ended>> ended, List<String> notes) {
         long serverEvents = journals.events(ServerEvent.class)
                 .filter(seen -> isShown(seen.server(), seen.event(), life))
                 .count();
@@ -165,7 +169,8 @@ public record Story(
         }
         List<Line> lines = new ArrayList<>();
         Timeline connectedTo = null;
-        for (Seen<JournalEvent> seen : journals.events(JournalEvent.class).toList()) {
+        for (RecordedEvent<JournalEvent> seen :
+                journals.events(JournalEvent.class).toList()) {
             JournalEvent event = seen.event();
             String text = event.describe();
             if (event instanceof ServerEvent own && (!isShown(seen.server(), own, life) || toSkip-- > 0)) {

@@ -1,6 +1,6 @@
 package io.paddock.server.peerport.election;
 
-import static io.paddock.server.peerport.election.KnockPace.KNOCK_MS;
+import static io.paddock.server.peerport.election.ConnectBackDelay.KNOCK_MS;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *       a second one while a dial is under way that is not old.
  *   <li>A knock makes the larger one dial anew, except behind a dial or a connection so young that the two have crossed.
  *   <li>The smaller one knocks only while it has something to say and no connection that answers, and leaves a knock time to be answered
- *       ({@link KnockPace}).
+ *       ({@link ConnectBackDelay}).
  * </ol>
  */
 final class ElectionPeer {
@@ -45,7 +45,7 @@ final class ElectionPeer {
     /** Nobody is dialled for a message that is so old, nor told it again: whoever comes back makes itself heard. */
     private static final long WORTH_TELLING_MS = 10_000;
 
-    /** As {@link KnockPace#KNOCK_MS}, for a dial that was answered: TLS and a login take some five round trips, and the next knock is as long on its way. */
+    /** As {@link ConnectBackDelay#KNOCK_MS}, for a dial that was answered: TLS and a login take some five round trips, and the next knock is as long on its way. */
     private static final int OPENING_MS = 2_000;
 
     private final ElectionPort port;
@@ -61,7 +61,7 @@ final class ElectionPeer {
     private long connectedMs;
     private boolean writing;
     /** Of the present connection. */
-    private ElectionSilence silence;
+    private ElectionConnectionTimeout silence;
 
     private Dialler.Attempt dialling;
     private long dialledMs;
@@ -71,7 +71,7 @@ final class ElectionPeer {
     /** The dial is for a connection that has not answered, and nobody has asked for it. */
     private boolean dialsInDoubt;
 
-    private final KnockPace knocks = new KnockPace();
+    private final ConnectBackDelay knocks = new ConnectBackDelay();
 
     private ScheduledFuture<?> redial;
     /** Where it says that it is; empty if it has said nothing. */
@@ -277,7 +277,7 @@ final class ElectionPeer {
         Channel old = connection;
         connection = channel;
         connectedMs = port.nowMs();
-        silence = new ElectionSilence(connectedMs);
+        silence = new ElectionConnectionTimeout(connectedMs);
         knocks.onConnected();
         writing = false;
         cancelRedial();

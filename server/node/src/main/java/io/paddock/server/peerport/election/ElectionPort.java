@@ -4,19 +4,19 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.paddock.server.auth.PeerLogins;
+import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.election.Greeting;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Peer;
-import io.paddock.server.peerport.authentication.IncomingLogin;
-import io.paddock.server.peerport.authentication.LoginHelpers;
-import io.paddock.server.peerport.authentication.OutgoingLogin;
+import io.paddock.server.peerport.authentication.IncomingSaslHandler;
+import io.paddock.server.peerport.authentication.OutgoingSaslHandler;
+import io.paddock.server.peerport.authentication.SaslStepRunner;
 import io.paddock.server.peerport.names.Endpoint;
-import io.paddock.server.peerport.transport.Complaints;
 import io.paddock.server.peerport.transport.Dialler;
 import io.paddock.server.peerport.transport.KnownMembers;
 import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.peerport.transport.PeerPortOptions;
+import io.paddock.server.peerport.transport.RejectedConnectionLog;
 import io.paddock.server.peerport.transport.Sockets;
 import io.paddock.server.peerport.transport.Strangers;
 import java.io.IOException;
@@ -48,9 +48,9 @@ public final class ElectionPort {
     private final PeerEvents events;
     private final Sockets sockets;
     private final Dialler dialler;
-    private final LoginHelpers loginHelpers;
+    private final SaslStepRunner loginHelpers;
     private final LongSupplier clockMs;
-    private final Complaints complaints = new Complaints("election");
+    private final RejectedConnectionLog complaints = new RejectedConnectionLog("election");
     private final Strangers strangers;
     private final ElectionListeners listeners;
     private final KnownMembers members;
@@ -65,7 +65,7 @@ public final class ElectionPort {
             PeerEvents events,
             Sockets sockets,
             Dialler dialler,
-            LoginHelpers loginHelpers,
+            SaslStepRunner loginHelpers,
             LongSupplier clockMs) {
         this.clockMs = clockMs;
         this.loginHelpers = loginHelpers;
@@ -246,13 +246,13 @@ public final class ElectionPort {
 
     private void open(Channel channel, String host, Dialler.Opened opened) {
         channel.write(Unpooled.wrappedBuffer(greeting));
-        channel.pipeline().addLast(new OutgoingLogin(options.logins(), loginHelpers, host, opened));
+        channel.pipeline().addLast(new OutgoingSaslHandler(options.logins(), loginHelpers, host, opened));
     }
 
     /** Stands before a connection that was accepted and has said who it is; null if there are no logins. */
-    IncomingLogin incomingLogin() {
-        PeerLogins logins = options.logins();
-        return logins == null ? null : new IncomingLogin(logins, loginHelpers, complaints, true);
+    IncomingSaslHandler incomingLogin() {
+        PeerSaslService logins = options.logins();
+        return logins == null ? null : new IncomingSaslHandler(logins, loginHelpers, complaints, true);
     }
 
     /** False if a connection that has said who it is, and has left, is worth nothing. */
@@ -260,7 +260,7 @@ public final class ElectionPort {
         return !options.logins().insists();
     }
 
-    Complaints complaints() {
+    RejectedConnectionLog complaints() {
         return complaints;
     }
 

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.election.Greeting;
-import io.paddock.server.peerport.authentication.IncomingLogin;
+import io.paddock.server.peerport.authentication.IncomingSaslHandler;
 import io.paddock.server.peerport.transport.Collected;
 import java.net.InetSocketAddress;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ final class GreetingHandler extends ChannelInboundHandlerAdapter {
     /** Null until it has said who it is. */
     private Greeting greeting;
     /** What it has to pass then; null if there is nothing. */
-    private IncomingLogin login;
+    private IncomingSaslHandler login;
 
     private boolean done;
 
@@ -79,7 +79,7 @@ final class GreetingHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event == IncomingLogin.PASSED && !done) {
+        if (event == IncomingSaslHandler.PASSED && !done) {
             welcome(ctx);
             ctx.channel().pipeline().fireChannelReadComplete(); // For whoever has taken this place.
         }
@@ -115,7 +115,7 @@ final class GreetingHandler extends ChannelInboundHandlerAdapter {
             if (port.takesWithoutLogin() && greeting.sid() < port.ownSid()) {
                 welcome(ctx); // It only wanted to be dialled, and has said so.
             } else if (!login.hasRefused()) {
-                port.complaints().closing(remote, IncomingLogin.MISSING);
+                port.complaints().closing(remote, IncomingSaslHandler.MISSING);
             }
         }
         boolean began = !done && collected.release();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberNames {
 
     /** Resolves a host name as {@link InetAddress#getAllByName} does. */
-    public interface NameService {
+    public interface DnsResolver {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
 
@@ -45,11 +45,11 @@ public final class MemberNames {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberNames.class);
 
-    private record Question(Consumer<InetAddress[]> found, Consumer<String> failed) {}
+    private record PendingLookup(Consumer<InetAddress[]> found, Consumer<String> failed) {}
 
     private static final class Name {
         private final String host;
-        private final List<Question> questions = new ArrayList<>();
+        private final List<PendingLookup> questions = new ArrayList<>();
 
         /** Null if the service has never known it, or has said since that it does not. */
         private InetAddress[] last;
@@ -75,11 +75,11 @@ public final class MemberNames {
 
     private final ScheduledExecutorService loop;
     private final Executor helpers;
-    private final NameService service;
+    private final DnsResolver service;
     private final Map<String, Name> names = new LinkedHashMap<>(16, 0.75f, true);
     private BiPredicate<String, InetAddress> vouches = (host, address) -> false;
 
-    public MemberNames(ScheduledExecutorService loop, Executor helpers, NameService service) {
+    public MemberNames(ScheduledExecutorService loop, Executor helpers, DnsResolver service) {
         this.loop = loop;
         this.helpers = helpers;
         this.service = service;
@@ -100,7 +100,7 @@ public final class MemberNames {
         if (name.lookedUp && name.late && last != null) {
             onLoop(() -> found.accept(last));
         } else {
-            name.questions.add(new Question(found, failed));
+            name.questions.add(new PendingLookup(found, failed));
         }
         if (!name.lookedUp) {
             begin(name);
@@ -183,9 +183,9 @@ public final class MemberNames {
                 : Arrays.stream(name.former)
                         .filter(address -> vouches.test(name.host, address))
                         .toArray(InetAddress[]::new);
-        List<Question> asked = List.copyOf(name.questions);
+        List<PendingLookup> asked = List.copyOf(name.questions);
         name.questions.clear();
-        for (Question question : asked) {
+        for (PendingLookup question : asked) {
             if (addresses.length > 0) {
                 question.found().accept(addresses);
             } else {

@@ -6,10 +6,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.server.config.BindFailure;
 import io.paddock.server.peerport.names.Endpoint;
-import io.paddock.server.peerport.transport.Complaints;
 import io.paddock.server.peerport.transport.Dialler;
 import io.paddock.server.peerport.transport.KnownMembers;
 import io.paddock.server.peerport.transport.PeerPortOptions;
+import io.paddock.server.peerport.transport.RejectedConnectionLog;
 import io.paddock.server.peerport.transport.Sockets;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class Listening {
     private final Sockets sockets;
     private final Dialler dialler;
     private final Consumer<Channel> accepted;
-    private final Complaints complaints;
+    private final RejectedConnectionLog complaints;
 
     private final List<Channel> bound = new ArrayList<>();
     /** What is to be done later, for as long as it is not closed. */
@@ -71,7 +71,7 @@ final class Listening {
             Sockets sockets,
             Dialler dialler,
             Consumer<Channel> accepted,
-            Complaints complaints) {
+            RejectedConnectionLog complaints) {
         this.complaints = complaints;
         this.options = options;
         this.members = members;

@@ -3,19 +3,19 @@ package io.paddock.server.peerport.quorum;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.auth.PeerLogins;
+import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.metrics.LearnerView;
 import io.paddock.server.metrics.LogLimiter;
-import io.paddock.server.peerport.authentication.IncomingLogin;
-import io.paddock.server.peerport.authentication.LoginHelpers;
-import io.paddock.server.peerport.authentication.OutgoingLogin;
+import io.paddock.server.peerport.authentication.IncomingSaslHandler;
+import io.paddock.server.peerport.authentication.OutgoingSaslHandler;
+import io.paddock.server.peerport.authentication.SaslStepRunner;
 import io.paddock.server.peerport.names.Endpoint;
-import io.paddock.server.peerport.transport.Complaints;
 import io.paddock.server.peerport.transport.Dialler;
 import io.paddock.server.peerport.transport.KnownMembers;
 import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.peerport.transport.PeerPortOptions;
+import io.paddock.server.peerport.transport.RejectedConnectionLog;
 import io.paddock.server.peerport.transport.Sockets;
 import io.paddock.server.peerport.transport.Strangers;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
@@ -71,7 +71,7 @@ public final class QuorumPort {
     private final CatchUpHelpers helpers;
     private SnapshotIntake intake = SnapshotIntake.IN_MEMORY;
     private final PacketCodec codec;
-    private final Complaints complaints = new Complaints("quorum");
+    private final RejectedConnectionLog complaints = new RejectedConnectionLog("quorum");
     private final Strangers strangers;
     private final LogLimiter repetitions = new LogLimiter(60, " (repeated %s times since the last message)", 1_000);
 
@@ -102,7 +102,7 @@ public final class QuorumPort {
             PeerEvents events,
             Sockets sockets,
             Dialler dialler,
-            LoginHelpers loginHelpers,
+            SaslStepRunner loginHelpers,
             CatchUpHelpers helpers) {
         this.options = options;
         this.members = members;
@@ -112,10 +112,10 @@ public final class QuorumPort {
         this.helpers = helpers;
         this.codec = new PacketCodec(options.packetBytesMax());
         this.strangers = new Strangers(options.identifyMsMax(), complaints);
-        PeerLogins logins = options.logins();
+        PeerSaslService logins = options.logins();
         this.opening = logins != null && logins.logsIn()
                 ? (channel, host, opened) ->
-                        channel.pipeline().addLast(new OutgoingLogin(logins, loginHelpers, host, opened))
+                        channel.pipeline().addLast(new OutgoingSaslHandler(logins, loginHelpers, host, opened))
                 : Dialler.AT_ONCE;
         this.listening = new Listening(
                 options,
@@ -124,7 +124,7 @@ public final class QuorumPort {
                 dialler,
                 channel -> {
                     if (logins != null) {
-                        channel.pipeline().addLast(new IncomingLogin(logins, loginHelpers, complaints, false));
+                        channel.pipeline().addLast(new IncomingSaslHandler(logins, loginHelpers, complaints, false));
                     }
                     channel.pipeline().addLast(new LinkHandler(this, null));
                 },
@@ -330,7 +330,7 @@ public final class QuorumPort {
         return codec;
     }
 
-    Complaints complaints() {
+    RejectedConnectionLog complaints() {
         return complaints;
     }
 

@@ -1,6 +1,6 @@
 package io.paddock.server.peerport.transport;
 
-import io.paddock.server.auth.PeerLogins;
+import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.ensemble.Ensemble;
 
 /**
@@ -38,7 +38,7 @@ public record PeerPortOptions(
         long outboundBytesMax,
         long catchUpBytesMax,
         long observerSyncBytesMax,
-        PeerLogins logins) {
+        PeerSaslService logins) {
 
     public static final int CNX_TIMEOUT_MS = 5_000;
 

@@ -3,8 +3,8 @@ package io.paddock.server.peerport.transport;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.paddock.common.tls.TlsFailure;
-import io.paddock.server.tls.FirstByte;
 import io.paddock.server.tls.LiveTls;
+import io.paddock.server.tls.TlsDetector;
 import io.paddock.server.tls.TlsGuard;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
@@ -20,14 +20,14 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
     private static final String PEER = "peer";
 
     /** Before the handlers of the protocol are there. */
-    void accept(Channel channel, Complaints complaints) {
+    void accept(Channel channel, RejectedConnectionLog complaints) {
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         if (remote == null) {
             return; // It has left; the handler that comes sees that too.
         }
         channel.pipeline()
                 .addLast(
-                        plainToo ? new FirstByte(() -> tls.serverHandler(remote)) : tls.serverHandler(remote),
+                        plainToo ? new TlsDetector(() -> tls.serverHandler(remote)) : tls.serverHandler(remote),
                         new TlsGuard(PEER, why -> complaints.closing(remote, why)));
     }
 

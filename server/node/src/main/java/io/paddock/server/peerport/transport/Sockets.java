@@ -101,7 +101,7 @@ public final class Sockets {
      * @param accepted told of each new connection, on the loop
      * @param complaints told of those that are not encrypted as they should be
      */
-    public ServerBootstrap acceptor(Consumer<Channel> accepted, Complaints complaints) {
+    public ServerBootstrap acceptor(Consumer<Channel> accepted, RejectedConnectionLog complaints) {
         return new ServerBootstrap()
                 .group(loop)
                 .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)

@@ -22,10 +22,10 @@ public final class Strangers {
     private record Stranger(Channel channel, InetSocketAddress remote, ScheduledFuture<?> deadline) {}
 
     private final int identifyMsMax;
-    private final Complaints complaints;
+    private final RejectedConnectionLog complaints;
     private final Map<InetAddress, LinkedHashMap<Channel, Stranger>> byAddress = new HashMap<>();
 
-    public Strangers(int identifyMsMax, Complaints complaints) {
+    public Strangers(int identifyMsMax, RejectedConnectionLog complaints) {
         this.identifyMsMax = identifyMsMax;
         this.complaints = complaints;
     }

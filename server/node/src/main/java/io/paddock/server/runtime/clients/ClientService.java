@@ -2,7 +2,7 @@ package io.paddock.server.runtime.clients;
 
 import io.netty.channel.Channel;
 import io.paddock.server.admin.ActivityView;
-import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.ClientSaslService;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.WordPort;
@@ -23,7 +23,7 @@ import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
-import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.runtime.threads.TreeReadWriteLock;
 import io.paddock.server.serving.DrainState;
 import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.serving.ServingPeriod;
@@ -65,7 +65,7 @@ public final class ClientService {
     private final SessionJournal journal;
     private final ServerClock clock;
     private final long hashSeed = new Random().nextLong();
-    private final ClientLogins logins;
+    private final ClientSaslService logins;
     private final ServingPeriods periods;
     private ClientPort port;
     private Consumer<CloseReason> closingAll = reason -> {};
@@ -83,7 +83,7 @@ public final class ClientService {
             ServerPolicy policy,
             ServerTls tls,
             ReplicaThread replicaThread,
-            TreeGate gate,
+            TreeReadWriteLock gate,
             SessionJournal journal,
             Metrics metrics,
             Machine machine,

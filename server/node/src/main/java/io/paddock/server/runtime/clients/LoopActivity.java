@@ -3,8 +3,8 @@ package io.paddock.server.runtime.clients;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.admin.ActivityView;
-import io.paddock.server.admin.ActivityView.Asked;
 import io.paddock.server.admin.ActivityView.Measure;
+import io.paddock.server.admin.ActivityView.RequestSummary;
 import io.paddock.server.admin.ActivityView.Sample;
 import io.paddock.server.admin.ActivityView.Slow;
 import io.paddock.server.admin.ActivityView.Totals;
@@ -35,7 +35,7 @@ final class LoopActivity {
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** What one measure has room for: the window, and twice as much for times that change. */
-    private static final int SAMPLES_MAX = 3 * 60 * Draw.PER_SECOND;
+    private static final int SAMPLES_MAX = 3 * 60 * WeightedSampler.PER_SECOND;
 
     private static final int SLOW_MAX = 100;
 
@@ -47,15 +47,15 @@ final class LoopActivity {
      *
      * @param amount the weight of the sample
      */
-    private record Drawn(long amount, long atNanos, Asked asked) {}
+    private record WeightedRequest(long amount, long atNanos, RequestSummary asked) {}
 
     private final LogLimiter warning = new LogLimiter();
     private final long slowNanos;
-    private final Draw requests;
-    private final Draw bytes;
-    private final Draw time;
+    private final WeightedSampler requests;
+    private final WeightedSampler bytes;
+    private final WeightedSampler time;
     private final long startNanos = System.nanoTime();
-    private final Map<Measure, ArrayDeque<Drawn>> samples = new EnumMap<>(Measure.class);
+    private final Map<Measure, ArrayDeque<WeightedRequest>> samples = new EnumMap<>(Measure.class);
     private final ArrayDeque<Slow> slow = new ArrayDeque<>();
     private int untilLook;
 
@@ -63,9 +63,9 @@ final class LoopActivity {
     LoopActivity(long slowMs) {
         this.slowNanos = slowMs <= 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(slowMs);
         SplittableRandom random = new SplittableRandom();
-        this.requests = new Draw(random, startNanos);
-        this.bytes = new Draw(random, startNanos);
-        this.time = new Draw(random, startNanos);
+        this.requests = new WeightedSampler(random, startNanos);
+        this.bytes = new WeightedSampler(random, startNanos);
+        this.time = new WeightedSampler(random, startNanos);
         for (Measure measure : Measure.values()) {
             samples.put(measure, new ArrayDeque<>());
         }
@@ -81,7 +81,7 @@ final class LoopActivity {
         long byBytes = bytes.pass(allBytes);
         long byTime = time.pass(nanos);
         if ((byRequests | byBytes | byTime) != 0) {
-            Asked asked = asked(request);
+            RequestSummary asked = asked(request);
             keep(Measure.REQUESTS, byRequests, asked, nowNanos);
             keep(Measure.BYTES, byBytes, asked, nowNanos);
             keep(Measure.TIME, byTime, asked, nowNanos);
@@ -95,28 +95,28 @@ final class LoopActivity {
     }
 
     private void adapt(long nowNanos) {
-        untilLook = Draw.PER_SECOND;
+        untilLook = WeightedSampler.PER_SECOND;
         requests.adapt(nowNanos);
         bytes.adapt(nowNanos);
         time.adapt(nowNanos);
     }
 
-    private void keep(Measure measure, long weight, Asked asked, long nowNanos) {
+    private void keep(Measure measure, long weight, RequestSummary asked, long nowNanos) {
         if (weight > 0) {
-            ArrayDeque<Drawn> kept = samples.get(measure);
+            ArrayDeque<WeightedRequest> kept = samples.get(measure);
             if (kept.size() == SAMPLES_MAX) {
                 kept.remove();
             }
-            kept.add(new Drawn(weight, nowNanos, asked));
+            kept.add(new WeightedRequest(weight, nowNanos, asked));
         }
     }
 
-    private static Asked asked(Request request) {
+    private static RequestSummary asked(Request request) {
         Path path = RequestPath.subject(request.body());
         if (path != null && path.length() > PATH_BYTES_MAX) { // Its longest ancestor that is short enough.
             path = Path.ofUtf8(Arrays.copyOf(path.utf8(), PATH_BYTES_MAX + 1)).parent();
         }
-        return new Asked(
+        return new RequestSummary(
                 ClientPort.remoteOf(request.connection()), request.connection().sessionId(), request.type(), path);
     }
 
@@ -133,12 +133,12 @@ final class LoopActivity {
     ActivityView view(long nowNanos) {
         List<Sample> recent = new ArrayList<>();
         for (Measure measure : Measure.values()) {
-            ArrayDeque<Drawn> kept = samples.get(measure);
+            ArrayDeque<WeightedRequest> kept = samples.get(measure);
             long sinceNanos =
                     kept.size() < SAMPLES_MAX ? startNanos : kept.element().atNanos();
             long windowNanos = Math.min(WINDOW_NANOS, nowNanos - sinceNanos);
             double seconds = windowNanos / (double) TimeUnit.SECONDS.toNanos(1);
-            for (Drawn drawn : kept) {
+            for (WeightedRequest drawn : kept) {
                 if (nowNanos - drawn.atNanos() <= windowNanos) {
                     recent.add(new Sample(measure, drawn.amount() / seconds, drawn.asked()));
                 }

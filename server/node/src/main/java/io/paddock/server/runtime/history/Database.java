@@ -15,13 +15,13 @@ import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
-import io.paddock.server.storage.recovery.GivenSnapshot;
 import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.recovery.SuppliedSnapshot;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
@@ -248,7 +248,7 @@ public final class Database {
 
     /** Reads a snapshot that an operator gives. Any thread. */
     public Tree read(Path given) throws IOException {
-        return GivenSnapshot.read(disk, given, recoveryOptions());
+        return SuppliedSnapshot.read(disk, given, recoveryOptions());
     }
 
     /**
@@ -265,7 +265,7 @@ public final class Database {
             try (was;
                     becomes) {
                 synchronized (files) {
-                    kept.complete(GivenSnapshot.replace(
+                    kept.complete(SuppliedSnapshot.replace(
                             disk, directories.snapshots(), was, becomes, StorageSettings.snapshots(config)));
                 }
                 schedule.onReplaced();
@@ -281,7 +281,7 @@ public final class Database {
     /** Writes the tree that a restore replaces into a new folder, and returns the folder. Closes the capture. */
     public Path keep(TreeCapture former) throws IOException {
         try (former) {
-            return GivenSnapshot.keep(disk, directories.snapshots(), former, StorageSettings.snapshots(config));
+            return SuppliedSnapshot.keep(disk, directories.snapshots(), former, StorageSettings.snapshots(config));
         }
     }
 

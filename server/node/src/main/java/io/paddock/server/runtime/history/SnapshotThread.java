@@ -53,7 +53,7 @@ public final class SnapshotThread {
     private boolean busy;
 
     /** For all who have asked while the present one is being written; null if nobody has. */
-    private CompletableFuture<DataAccess.Taken> next;
+    private CompletableFuture<DataAccess.WrittenSnapshot> next;
 
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
@@ -143,8 +143,8 @@ public final class SnapshotThread {
      * Writes one for somebody who waits for it, behind the one that is being written: that may lack what they have seen. Null is answered if it could not
      * be written. Any thread; returns at once.
      */
-    public CompletableFuture<DataAccess.Taken> take() {
-        CompletableFuture<DataAccess.Taken> taken = new CompletableFuture<>();
+    public CompletableFuture<DataAccess.WrittenSnapshot> take() {
+        CompletableFuture<DataAccess.WrittenSnapshot> taken = new CompletableFuture<>();
         synchronized (this) {
             urgent = true;
             if (busy) {
@@ -158,7 +158,7 @@ public final class SnapshotThread {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are passed on.
-    private void begin(boolean awaited, CompletableFuture<DataAccess.Taken> taken) {
+    private void begin(boolean awaited, CompletableFuture<DataAccess.WrittenSnapshot> taken) {
         long history = changes.current();
         (awaited ? captureForOperator : capture)
                 .get()
@@ -170,7 +170,7 @@ public final class SnapshotThread {
                     if (!awaited) {
                         onFinished.accept(done != null);
                     }
-                    CompletableFuture<DataAccess.Taken> waiting = takeNext();
+                    CompletableFuture<DataAccess.WrittenSnapshot> waiting = takeNext();
                     taken.complete(done);
                     if (waiting != null && executor.isShutdown()) {
                         waiting.complete(null);
@@ -180,8 +180,8 @@ public final class SnapshotThread {
                 });
     }
 
-    private synchronized CompletableFuture<DataAccess.Taken> takeNext() {
-        CompletableFuture<DataAccess.Taken> waiting = next;
+    private synchronized CompletableFuture<DataAccess.WrittenSnapshot> takeNext() {
+        CompletableFuture<DataAccess.WrittenSnapshot> waiting = next;
         next = null;
         busy = waiting != null;
         urgent = busy;
@@ -189,7 +189,7 @@ public final class SnapshotThread {
     }
 
     /** Null if there is none; the log says why. */
-    private DataAccess.Taken write(TreeCapture image, long history) {
+    private DataAccess.WrittenSnapshot write(TreeCapture image, long history) {
         if (image == null) {
             LOG.info("Skipping the requested snapshot: this server has stopped serving");
             return null;
@@ -204,7 +204,7 @@ public final class SnapshotThread {
                     requireUnchanged(history);
                     return !urgent && image.keptBytes() < MEMORY.pacedSnapshotBytes() && hasTime.getAsBoolean();
                 };
-                SnapshotPace pace = new SnapshotPace(givesWay, LockSupport::parkNanos);
+                SnapshotThrottle pace = new SnapshotThrottle(givesWay, LockSupport::parkNanos);
                 file = writer.writePaced(image, pace);
                 if (purges) {
                     retention.onWritten(file);
@@ -214,7 +214,7 @@ public final class SnapshotThread {
             if (rule != null) {
                 runLater(0, () -> purge(false));
             }
-            return new DataAccess.Taken(file, image.zxid());
+            return new DataAccess.WrittenSnapshot(file, image.zxid());
         } catch (HistoryChanged e) {
             LOG.info(
                     "Skipping snapshot {}: the log was truncated or replaced in the meantime.",

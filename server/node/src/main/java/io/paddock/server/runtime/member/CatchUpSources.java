@@ -10,7 +10,7 @@ import io.paddock.server.storage.transfer.CatchUpLog;
 import io.paddock.server.storage.transfer.LogDiff;
 import io.paddock.server.storage.transfer.LogPart;
 import io.paddock.server.tree.TreeCapture;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -61,7 +61,12 @@ final class CatchUpSources {
      * @param chosen is told by the helper whether it is the log
      */
     SnapshotSource logOrTree(
-            long link, Lack lack, TreeCapture capture, long treeBytes, long snapshotBytes, Consumer<Boolean> chosen) {
+            long link,
+            MissingTxnRange lack,
+            TreeCapture capture,
+            long treeBytes,
+            long snapshotBytes,
+            Consumer<Boolean> chosen) {
         LogDiff.Limits limits = limits(snapshotBytes, memory.logDiffBytes(treeBytes));
         return new OfTree(capture) {
             @Override
@@ -87,7 +92,12 @@ final class CatchUpSources {
 
     /** Sends a part of the log, or nothing; see {@code EnsembleEffects.sendLogPart}. */
     SnapshotSource logPart(
-            long link, Lack lack, long learnerBytes, boolean established, long treeBytes, long snapshotBytes) {
+            long link,
+            MissingTxnRange lack,
+            long learnerBytes,
+            boolean established,
+            long treeBytes,
+            long snapshotBytes) {
         // Half, because the final DIFF must hold a part and the writes that come meanwhile.
         LogDiff.Limits limits = limits(snapshotBytes, Math.min(learnerBytes, memory.logDiffBytes(treeBytes) / 2));
         return new SnapshotSource() {
@@ -115,7 +125,7 @@ final class CatchUpSources {
         };
     }
 
-    private LogPart tryFindPart(long link, Lack lack, LogDiff.Limits limits) {
+    private LogPart tryFindPart(long link, MissingTxnRange lack, LogDiff.Limits limits) {
         long startNanos = System.nanoTime();
         try {
             return log.tryFindPart(link, lack, limits, () -> System.nanoTime() - startNanos < searchNanosMax);
@@ -141,7 +151,7 @@ final class CatchUpSources {
     }
 
     /** The capture costs the heap what is replaced meanwhile. */
-    private LogDiff tryFind(long link, Lack lack, LogDiff.Limits limits, TreeCapture capture) {
+    private LogDiff tryFind(long link, MissingTxnRange lack, LogDiff.Limits limits, TreeCapture capture) {
         long startNanos = System.nanoTime();
         String why =
                 "they exceed snapshotSizeFactor or the available heap, or their log file is much larger than a snapshot";

@@ -30,7 +30,7 @@ final class EnsembleMember implements RunMode {
     private final long sid;
     private final ReplicaThread replicaThread;
     private final ServingPeriods periods;
-    private final MemberMemory memory;
+    private final MembershipStore memory;
     private final SoleMemberRestoration restoration;
     private final MemberQueries queries;
     private final Staleness staleness;
@@ -49,7 +49,7 @@ final class EnsembleMember implements RunMode {
         this.sid = config.serverId();
         this.replicaThread = parts.replicaThread();
         this.periods = parts.clients().periods();
-        this.memory = new MemberMemory(config.ensemble());
+        this.memory = new MembershipStore(config.ensemble());
         this.restoration = new SoleMemberRestoration(parts, memory::current);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));

@@ -14,7 +14,7 @@ import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.Configuration;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Random;
@@ -145,7 +145,7 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
-    public void sendLackOrSnapshot(long link, Lack lack, long label) {
+    public void sendLackOrSnapshot(long link, MissingTxnRange lack, long label) {
         Replica replica = replicaThread.replica();
         TreeCapture capture = replica.captureCommitted();
         Consumer<Boolean> counted = fromLog -> replicaThread.post(fromLog ? times::sentDiff : times::sentSnapshot);
@@ -155,7 +155,7 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
-    public void sendLogPart(long link, Lack lack, long heapBytes, boolean established) {
+    public void sendLogPart(long link, MissingTxnRange lack, long heapBytes, boolean established) {
         Replica replica = replicaThread.replica();
         SnapshotSource source = catchUps.logPart(
                 link, lack, heapBytes, established, replica.tree().heapBytes(), replica.snapshotBytes());

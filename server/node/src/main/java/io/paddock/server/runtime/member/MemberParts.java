@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.member;
 
-import io.paddock.server.auth.PeerLogins;
+import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.SaslConfig;
 import io.paddock.server.config.ServerConfig;
@@ -85,16 +85,16 @@ final class MemberParts {
                 : Configuration.fixed(member.ensemble());
     }
 
-    private static PeerLogins logins(ServerConfig config, Supplier<Collection<String>> hosts) {
+    private static PeerSaslService logins(ServerConfig config, Supplier<Collection<String>> hosts) {
         SaslConfig sasl = config.sasl();
         if (sasl.peers() == null) {
             return null;
         }
-        return PeerLogins.open(sasl.peers(), sasl.renewalPauseMsMin(), hosts);
+        return PeerSaslService.open(sasl.peers(), sasl.renewalPauseMsMin(), hosts);
     }
 
     /**
-     * Throws {@link io.paddock.server.auth.UnusableLogin} if servers are to log in to each other in a way that cannot work.
+     * Throws {@link io.paddock.server.auth.AuthSetupFailure} if servers are to log in to each other in a way that cannot work.
      *
      * @param hosts of the members, as they are now
      */

@@ -42,7 +42,7 @@ final class MemberQueries implements MemberView {
     private final long sid;
     private final boolean hasObserverMasters;
     private final ReplicaThread replicaThread;
-    private final MemberMemory memory;
+    private final MembershipStore memory;
     private final PeerPort port;
     private final RoleTimes times;
     private final RoleGauges gauges;
@@ -51,7 +51,7 @@ final class MemberQueries implements MemberView {
     /** Null before the first query. Any thread reads and writes it. */
     private volatile Cached cached;
 
-    MemberQueries(ServerParts parts, MemberMemory memory, PeerPort port, RoleTimes times, Staleness staleness) {
+    MemberQueries(ServerParts parts, MembershipStore memory, PeerPort port, RoleTimes times, Staleness staleness) {
         this.sid = parts.config().serverId();
         this.hasObserverMasters = parts.config().ensemble().observers().hasMasters();
         this.replicaThread = parts.replicaThread();

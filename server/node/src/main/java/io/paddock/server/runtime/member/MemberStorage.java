@@ -38,7 +38,7 @@ final class MemberStorage {
     private final HistoryChanges changes;
     private final SnapshotSchedule snapshots;
     private final LearnerSpace diskSpace;
-    private final WaitingRoom backlog;
+    private final DiskBacklogBudget backlog;
 
     /** As of the last change of role. Read by the thread that receives a snapshot. */
     private volatile long treeBytes;
@@ -52,7 +52,7 @@ final class MemberStorage {
         this.changes = parts.database().changes();
         this.snapshots = parts.database().snapshotSchedule();
         this.diskSpace = parts.database().newLearnerSpace();
-        this.backlog = new WaitingRoom(budget);
+        this.backlog = new DiskBacklogBudget(budget);
     }
 
     /** Reads a leader's snapshot into the heap, or spools it to disk. */

@@ -35,7 +35,7 @@ import java.util.function.IntPredicate;
 final class PeerNetwork implements PeerEvents {
 
     private final ServerParts parts;
-    private final MemberMemory members;
+    private final MembershipStore members;
     private final RoleTimes times;
     private final IntPredicate diskAccepts;
     private final OwnClientPorts clientPorts;
@@ -51,7 +51,8 @@ final class PeerNetwork implements PeerEvents {
     private List<Runnable> burst = new ArrayList<>();
 
     /** @param diskAccepts whether this server can store a transaction of so many bytes from its leader */
-    PeerNetwork(ServerParts parts, MemberMemory members, RoleTimes times, IntPredicate diskAccepts) throws IOException {
+    PeerNetwork(ServerParts parts, MembershipStore members, RoleTimes times, IntPredicate diskAccepts)
+            throws IOException {
         ServerConfig config = parts.config();
         this.parts = parts;
         this.members = members;

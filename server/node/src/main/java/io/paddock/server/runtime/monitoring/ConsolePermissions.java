@@ -4,7 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.server.access.Identities;
 import io.paddock.server.admin.console.Permissions;
-import io.paddock.server.admin.http.DataAccess.Judgement;
+import io.paddock.server.admin.http.DataAccess.AccessResult;
 import io.paddock.server.policy.Action;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.session.pipeline.Authenticator;
@@ -55,7 +55,7 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
 
     @Override
     public boolean hasAll(List<AuthId> identities, byte[] credential) {
-        return WholeData.judgeByRoot(access, state, with(identities, credential)) == Judgement.ALLOWED;
+        return ServerDataAccess.judgeByRoot(access, state, with(identities, credential)) == AccessResult.ALLOWED;
     }
 
     @Override

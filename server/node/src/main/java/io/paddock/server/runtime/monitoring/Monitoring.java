@@ -7,8 +7,8 @@ import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Maintenance;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.PeerFacts;
-import io.paddock.server.admin.console.ClientDoor;
 import io.paddock.server.admin.console.Console;
+import io.paddock.server.admin.console.InProcessConnector;
 import io.paddock.server.admin.console.Permissions;
 import io.paddock.server.admin.history.HistoryService;
 import io.paddock.server.admin.http.AdminPort;
@@ -42,7 +42,7 @@ public final class Monitoring {
     private final ClientService clients;
     private final ManagedServer management;
     private final FourLetterWords answers;
-    private final WordThread words;
+    private final FourLetterExecutor words;
     private final BackupGauges backups;
     private final HistoryService history;
     private final ClientPortCommands clientPortCommands;
@@ -68,7 +68,7 @@ public final class Monitoring {
         runMode.onRoleChanged(management::onRoleChanged);
         health.followMembers(runMode.member()::members);
         BrowserGuard browsers = health.browsers();
-        WholeData data = new WholeData(server, access, state, runMode.restoration());
+        ServerDataAccess data = new ServerDataAccess(server, access, state, runMode.restoration());
         this.history = new HistoryService(
                 config,
                 state,
@@ -77,7 +77,7 @@ public final class Monitoring {
                 server.memory().historyBytes());
         Commands commands = new Commands(config, metrics, answers, state);
         this.clientPortCommands = new ClientPortCommands(commands, data, history, maintenance, browsers);
-        this.words = new WordThread(
+        this.words = new FourLetterExecutor(
                 clients.policy(), answers, new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
         answers.announceAdminRequests(
                 () -> clients.secureAddress() == null && config.tls().clientUnification()
@@ -110,7 +110,8 @@ public final class Monitoring {
     }
 
     /** Lets the pages of the console in, as clients. */
-    private Consumer<byte[]> enter(InetSocketAddress from, List<AuthId> identities, ClientDoor.Visitor visitor) {
+    private Consumer<byte[]> enter(
+            InetSocketAddress from, List<AuthId> identities, InProcessConnector.FrameReceiver visitor) {
         return clients.port().connect(from, identities, visitor::onFrame, visitor::onEnd)::send;
     }
 

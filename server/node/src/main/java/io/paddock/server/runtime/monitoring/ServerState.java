@@ -239,7 +239,7 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public void order(long session, SessionOrder order) {
+    public void order(long session, SessionAction order) {
         shards(shard -> {
             Connection connection = shard.connectionOf(session);
             if (connection != null) {
@@ -328,39 +328,40 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public Map<Long, Holdings> holdings(List<Long> sessions, int pathsMax) {
-        Map<Long, Held> ephemerals = replica(replica -> ephemeralsOf(replica.tree(), sessions, pathsMax));
-        Map<Long, Held> watches = new HashMap<>();
+    public Map<Long, SessionResources> holdings(List<Long> sessions, int pathsMax) {
+        Map<Long, SessionPaths> ephemerals = replica(replica -> ephemeralsOf(replica.tree(), sessions, pathsMax));
+        Map<Long, SessionPaths> watches = new HashMap<>();
         shards(shard -> watchesOf(shard, sessions, pathsMax)).forEach(watches::putAll);
-        Map<Long, Holdings> holdings = new HashMap<>();
+        Map<Long, SessionResources> holdings = new HashMap<>();
         for (long id : sessions) {
-            Held owned = ephemerals.get(id);
-            Held watched = watches.getOrDefault(id, new Held(0, List.of()));
-            holdings.put(id, new Holdings(owned.count, owned.texts(), watched.count, watched.texts()));
+            SessionPaths owned = ephemerals.get(id);
+            SessionPaths watched = watches.getOrDefault(id, new SessionPaths(0, List.of()));
+            holdings.put(id, new SessionResources(owned.count, owned.texts(), watched.count, watched.texts()));
         }
         return holdings;
     }
 
     /** The number of a session's paths, and some of those paths. */
-    private record Held(int count, Collection<Path> some) {
+    private record SessionPaths(int count, Collection<Path> some) {
         List<String> texts() {
             return some.stream().map(Path::toString).toList();
         }
     }
 
-    private static Map<Long, Held> ephemeralsOf(Tree tree, List<Long> sessions, int pathsMax) {
-        Map<Long, Held> owned = new HashMap<>();
-        sessions.forEach(id -> owned.put(id, new Held(tree.ephemeralCountOf(id), tree.ephemeralsOf(id, pathsMax))));
+    private static Map<Long, SessionPaths> ephemeralsOf(Tree tree, List<Long> sessions, int pathsMax) {
+        Map<Long, SessionPaths> owned = new HashMap<>();
+        sessions.forEach(
+                id -> owned.put(id, new SessionPaths(tree.ephemeralCountOf(id), tree.ephemeralsOf(id, pathsMax))));
         return owned;
     }
 
-    private static Map<Long, Held> watchesOf(SessionShard shard, List<Long> sessions, int pathsMax) {
+    private static Map<Long, SessionPaths> watchesOf(SessionShard shard, List<Long> sessions, int pathsMax) {
         WatchTable<Connection> table = shard.watches();
-        Map<Long, Held> watches = new HashMap<>();
+        Map<Long, SessionPaths> watches = new HashMap<>();
         for (long id : sessions) {
             Connection connection = shard.connectionOf(id);
             if (connection != null) {
-                watches.put(id, new Held(table.pathCountOf(connection), table.pathsOf(connection, pathsMax)));
+                watches.put(id, new SessionPaths(table.pathCountOf(connection), table.pathsOf(connection, pathsMax)));
             }
         }
         return watches;

@@ -4,7 +4,7 @@ import io.paddock.common.AuthId;
 import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ActivityView.Measure;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerView.Holdings;
+import io.paddock.server.admin.ServerView.SessionResources;
 import io.paddock.server.admin.sessions.SessionSource;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.journal.ClientLoad;
@@ -91,7 +91,7 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                         .reversed())
                 .limit(limit)
                 .toList();
-        Map<Long, Holdings> holdings =
+        Map<Long, SessionResources> holdings =
                 state.holdings(busiest.stream().map(Row::session).toList(), 0);
         List<ClientLoad> loads = busiest.stream()
                 .map(row -> new ClientLoad(

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.monitoring;
 
-import io.paddock.server.admin.LentMap;
+import io.paddock.server.admin.BudgetedMap;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.watch.DataWatches;
 import io.paddock.server.watch.WatchList;
@@ -26,7 +26,7 @@ final class WatchLists {
     }
 
     /** A view of a new one, made one at a time. Throws {@link ReportTooLong} if there is no room for it. */
-    synchronized <K, V> LentMap<K, V> lend(Function<WatchList, Map<K, V>> view) {
+    synchronized <K, V> BudgetedMap<K, V> lend(Function<WatchList, Map<K, V>> view) {
         List<DataWatches> tables = captures.get();
         long othersBytes = lentBytes.get();
         WatchList list = WatchList.tryMake(tables, bytesMax - othersBytes);
@@ -40,6 +40,6 @@ final class WatchLists {
         Map<K, V> shown = view.apply(list);
         long bytes = list.heapBytes();
         lentBytes.addAndGet(bytes);
-        return new LentMap<>(shown, () -> lentBytes.addAndGet(-bytes));
+        return new BudgetedMap<>(shown, () -> lentBytes.addAndGet(-bytes));
     }
 }

@@ -2,7 +2,7 @@
  * Connects a running server to the admin and monitoring interfaces.
  *
  * <p>{@link Monitoring} starts and stops them. {@link ServerState} runs each query on the thread that owns the data.
- * {@link WordThread} uses it for four-letter commands, and {@link Gauges} for metrics. {@link WholeData} gives the
+ * {@link FourLetterExecutor} uses it for four-letter commands, and {@link Gauges} for metrics. {@link ServerDataAccess} gives the
  * AdminServer access to all data, and {@link WatchLists} keeps lists of watches within their heap budget.
  * {@link ReplicaReports} turns the replica's events into log lines and metrics, and {@link PauseMonitor} does so for
  * process pauses. Measurements of a single component are in that component's package.

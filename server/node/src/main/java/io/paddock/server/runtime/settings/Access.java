@@ -5,7 +5,7 @@ import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.access.AuthPackets;
 import io.paddock.server.access.Decision;
-import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.ClientSaslService;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public record Access(
         AccessRules rules,
         Authenticator authenticator,
-        ClientLogins logins,
+        ClientSaslService logins,
         CustomProviders providers,
         LongSupplier failures,
         List<String> missingSchemes) {
@@ -39,7 +39,8 @@ public record Access(
         CustomProviders providers = CustomProviders.start(config);
         AuthPackets packets = new AuthPackets(options, providers.schemes());
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();
-        ClientLogins logins = missingSchemes.contains("sasl") ? ClientLogins.NONE : ClientLogins.open(sasl, options);
+        ClientSaslService logins =
+                missingSchemes.contains("sasl") ? ClientSaslService.NONE : ClientSaslService.open(sasl, options);
         if (providers.anyMissing()) {
             // ZooKeeper would start if one of those providers has the scheme.
             for (String scheme : missingSchemes) {

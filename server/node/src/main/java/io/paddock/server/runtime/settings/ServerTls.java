@@ -3,7 +3,7 @@ package io.paddock.server.runtime.settings;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.access.Identities;
 import io.paddock.server.admin.http.Https;
-import io.paddock.server.auth.CertificateLogin;
+import io.paddock.server.auth.CertificateAuthenticator;
 import io.paddock.server.auth.CertificateName;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
@@ -121,8 +121,8 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /** What those are called who show a certificate, clients and operators alike. */
-    public CertificateLogin login() {
-        return new CertificateLogin(
+    public CertificateAuthenticator login() {
+        return new CertificateAuthenticator(
                 new CertificateName(config.tls().clientName()),
                 new Identities(config.access().options()));
     }

@@ -39,7 +39,7 @@ final class InlineSteps {
     static final int FRAME_BYTES_MAX = 4096;
 
     private final ReplicaDriver driver;
-    private final TreeGate gate;
+    private final TreeReadWriteLock gate;
     private final Host host;
 
     /** Has a permit while nobody owns the replica. */
@@ -50,7 +50,7 @@ final class InlineSteps {
     private Thread borrower;
     private Throwable failure;
 
-    InlineSteps(ReplicaDriver driver, TreeGate gate, Host host) {
+    InlineSteps(ReplicaDriver driver, TreeReadWriteLock gate, Host host) {
         this.driver = driver;
         this.gate = gate;
         this.host = host;

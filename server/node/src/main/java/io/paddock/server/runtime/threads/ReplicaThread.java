@@ -43,7 +43,7 @@ public final class ReplicaThread {
     private final Mailbox<ReplicaInput> mailbox;
     private final Thread thread;
     private final ServerClock clock;
-    private final TreeGate gate;
+    private final TreeReadWriteLock gate;
     private final FailureHandler onFailure;
     private final Counters counters;
     private final StepMeter meter;
@@ -86,7 +86,7 @@ public final class ReplicaThread {
             int tickMs,
             long tickIntervalMs,
             ServerClock clock,
-            TreeGate gate,
+            TreeReadWriteLock gate,
             Counters counters,
             FailureHandler onFailure,
             PeerLoop loop) {

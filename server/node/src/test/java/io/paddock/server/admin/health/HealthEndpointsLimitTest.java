@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
-import io.paddock.server.admin.http.Answer;
+import io.paddock.server.admin.http.AdminHttpResponse;
 import io.paddock.server.metrics.Family;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ class HealthEndpointsLimitTest {
     @Test
     void scrapesAboveTheLimitAreRefusedAtOnceAndOnlyWhileOthersWait() {
         try {
-            List<CompletableFuture<Answer>> scrapes =
+            List<CompletableFuture<AdminHttpResponse>> scrapes =
                     Stream.generate(this::scrape).limit(100).toList();
             assertThat(scrapes).filteredOn(scrape -> !scrape.isDone()).hasSize(32);
             assertThat(status(scrapes.get(99))).isEqualTo(503);
@@ -53,12 +53,12 @@ class HealthEndpointsLimitTest {
         }
     }
 
-    private CompletableFuture<Answer> scrape() {
+    private CompletableFuture<AdminHttpResponse> scrape() {
         var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/metrics");
         return endpoints.answer(request, "/metrics", Map.of(), new EmbeddedChannel(), Runnable::run);
     }
 
-    private static int status(CompletableFuture<Answer> scrape) {
+    private static int status(CompletableFuture<AdminHttpResponse> scrape) {
         EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
         var unused = scrape.join().send(channel.pipeline().firstContext(), true, true);
         return channel.<HttpResponse>readOutbound().status().code();

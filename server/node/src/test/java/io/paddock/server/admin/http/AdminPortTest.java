@@ -143,7 +143,7 @@ class AdminPortTest {
         byte[] content = new byte[5_000_001];
         new Random(1).nextBytes(content);
         Path file = Files.write(directory.resolve("snapshot.7"), content);
-        server.snapshot.complete(new DataAccess.Taken(file, 7));
+        server.snapshot.complete(new DataAccess.WrittenSnapshot(file, 7));
         try (Socket socket = connect(open("30000"))) {
             String request = "GET /commands/snapshot HTTP/1.1\r\nAuthorization: digest all:x\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

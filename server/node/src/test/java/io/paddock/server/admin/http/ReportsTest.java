@@ -3,8 +3,8 @@ package io.paddock.server.admin.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.BrowserGuard;
+import io.paddock.server.admin.BudgetedMap;
 import io.paddock.server.admin.FourLetterWords;
-import io.paddock.server.admin.LentMap;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.admin.Word;
 import io.paddock.server.config.ConfigResult;
@@ -155,13 +155,13 @@ class ReportsTest {
     void whatIsLentForItIsGivenBackAlsoIfItsAskerHasLeft() throws Exception {
         Semaphore givenBack = new Semaphore(0);
         for (Map<Long, List<String>> watches : List.of(MANY, Map.of(7L, List.of("/a")))) {
-            server.watches = CompletableFuture.completedFuture(new LentMap<>(watches, givenBack::release));
+            server.watches = CompletableFuture.completedFuture(new BudgetedMap<>(watches, givenBack::release));
             try (Socket leaving = asking("GET /commands/watches HTTP/1.1\r\n\r\n")) {
                 assertThat(leaving.getInputStream().read()).isEqualTo('H');
             }
             assertThat(givenBack.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
 
-            server.watches = CompletableFuture.completedFuture(new LentMap<>(watches, givenBack::release));
+            server.watches = CompletableFuture.completedFuture(new BudgetedMap<>(watches, givenBack::release));
             assertThat(words.answer(Word.WCHC, 0)).startsWith("0x7");
             assertThat(givenBack.tryAcquire()).isTrue();
         }

@@ -22,7 +22,7 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
 
     volatile Mode mode = Mode.STANDALONE;
     /** Null while another one is being written. */
-    volatile CompletableFuture<Taken> snapshot = new CompletableFuture<>();
+    volatile CompletableFuture<WrittenSnapshot> snapshot = new CompletableFuture<>();
 
     /** What the last one said who wanted everything. */
     volatile byte[] credential;
@@ -93,8 +93,8 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
     }
 
     @Override
-    public Judgement admit(String scheme, byte[] credential, Sender sender) {
-        return Judgement.ALLOWED;
+    public AccessResult admit(String scheme, byte[] credential, Sender sender) {
+        return AccessResult.ALLOWED;
     }
 
     @Override
@@ -103,20 +103,20 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
     }
 
     @Override
-    public Judgement judge(String scheme, byte[] credential, Sender sender) {
+    public AccessResult judge(String scheme, byte[] credential, Sender sender) {
         String address = sender.address().getAddress().getHostAddress();
         this.credential = credential;
         boolean nobody = scheme.equals("digest") && credential.length == 0;
         if (nobody || !Set.of("digest", "ip").contains(scheme)) {
-            return Judgement.NOT_AUTHENTICATED;
+            return AccessResult.NOT_AUTHENTICATED;
         }
         boolean known = new String(credential, StandardCharsets.UTF_8).startsWith("all:")
                 || (scheme.equals("ip") && address.equals("10.0.0.7"));
-        return known ? Judgement.ALLOWED : Judgement.NOT_AUTHORIZED;
+        return known ? AccessResult.ALLOWED : AccessResult.NOT_AUTHORIZED;
     }
 
     @Override
-    public CompletableFuture<Taken> takeSnapshot() {
+    public CompletableFuture<WrittenSnapshot> takeSnapshot() {
         return snapshot;
     }
 
@@ -149,7 +149,7 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
     }
 
     @Override
-    public Judgement judgeListing(String scheme, byte[] credential, Sender sender) {
-        return Judgement.ALLOWED;
+    public AccessResult judgeListing(String scheme, byte[] credential, Sender sender) {
+        return AccessResult.ALLOWED;
     }
 }

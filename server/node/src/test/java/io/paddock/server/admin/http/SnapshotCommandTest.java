@@ -95,12 +95,12 @@ class SnapshotCommandTest {
     @Test
     void itWaitsForTheFileAndNamesItsZxidAndSize() throws Exception {
         Path file = Files.writeString(directory.resolve("snapshot.12d"), "twelve bytes");
-        CompletableFuture<Answer> answer = run(command(), "digest all:x");
+        CompletableFuture<AdminHttpResponse> answer = run(command(), "digest all:x");
         assertThat(answer).isNotDone();
-        server.snapshot.complete(new DataAccess.Taken(file, 0x12d));
+        server.snapshot.complete(new DataAccess.WrittenSnapshot(file, 0x12d));
         assertThat(answer)
                 .isCompletedWithValue(
-                        new FileAnswer(file.toFile(), Map.of("last_zxid", "0x12d", "snapshot_size", "12")));
+                        new FileResponse(file.toFile(), Map.of("last_zxid", "0x12d", "snapshot_size", "12")));
     }
 
     @Test
@@ -123,7 +123,7 @@ class SnapshotCommandTest {
         return new SnapshotCommand(config, new Authorization(config, server, false), server, metrics.newCounters());
     }
 
-    private static CompletableFuture<Answer> run(SnapshotCommand command, String authorization) {
+    private static CompletableFuture<AdminHttpResponse> run(SnapshotCommand command, String authorization) {
         return command.run("snap", headers(authorization), client(), Map.of(), Runnable::run);
     }
 
@@ -132,8 +132,8 @@ class SnapshotCommandTest {
     }
 
     /** The status and the error. */
-    private static String text(CompletableFuture<Answer> answer) {
-        TextAnswer text = (TextAnswer) answer.join();
+    private static String text(CompletableFuture<AdminHttpResponse> answer) {
+        TextResponse text = (TextResponse) answer.join();
         List<String> lines = text.body().lines().toList();
         String error = lines.get(2).strip().replaceAll("^\"error\" : \"|\"$", "");
         return text.status().code() + " " + error;

@@ -15,7 +15,7 @@ import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.peerport.RawPeer;
 import io.paddock.server.peerport.TestPeers;
 import io.paddock.server.peerport.Told;
-import io.paddock.server.peerport.transport.Complaints;
+import io.paddock.server.peerport.transport.RejectedConnectionLog;
 import io.paddock.server.storage.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -520,7 +520,7 @@ class ElectionPortTest {
     @Test
     void aServerThatIsInNoConfigurationIsServedAndNotCounted() throws IOException {
         PeerPort one = peers.started(1, told);
-        try (LogLines lines = new LogLines(Complaints.class);
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class);
                 RawPeer raw = RawPeer.dial(peers.electionPort(1))
                         .greet(77, "127.0.0.1:1")
                         .send(looking(77, 1))) {
@@ -544,7 +544,7 @@ class ElectionPortTest {
         "5135603447292250196, claims the invalid server id" // GET / HT
     })
     void whoCannotBeAnotherServerIsSentAwayWithOneLine(long sid, String reason) throws IOException {
-        try (LogLines lines = new LogLines(Complaints.class)) {
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class)) {
             peers.started(2, told);
             try (RawPeer raw = RawPeer.dial(peers.electionPort(2)).greet(sid, "127.0.0.1:1")) {
                 assertThat(raw.awaitEnd()).isTrue();
@@ -560,7 +560,7 @@ class ElectionPortTest {
 
     @Test
     void garbageEndsItsConnectionWithOneLineForItsAddressAndNothingElse() throws IOException {
-        try (LogLines lines = new LogLines(Complaints.class)) {
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class)) {
             peers.started(1, told);
             try (RawPeer good = RawPeer.dial(peers.electionPort(1)).greet(3, "127.0.0.1:1")) {
                 told.awaitReachable(3, true);
@@ -585,7 +585,7 @@ class ElectionPortTest {
     @ValueSource(ints = {0, -1, 524_289, Integer.MAX_VALUE})
     void aFrameOfAnImpossibleLengthEndsTheConnection(int length) throws IOException {
         peers.started(1, told);
-        try (LogLines lines = new LogLines(Complaints.class);
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class);
                 RawPeer raw = RawPeer.dial(peers.electionPort(1)).greet(3, "127.0.0.1:1")) {
             raw.send(new WireOutput().int32(length).toByteArray());
             assertThat(raw.awaitEnd()).isTrue();
@@ -609,7 +609,7 @@ class ElectionPortTest {
     void whoSaysNothingIsSentAwayAfterATime() throws IOException {
         peers.identifyMsMax(50);
         peers.started(1, told);
-        try (LogLines lines = new LogLines(Complaints.class);
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class);
                 RawPeer silent = RawPeer.dial(peers.electionPort(1));
                 RawPeer half = RawPeer.dial(peers.electionPort(1)).send(new byte[] {0, 0, 0})) {
             assertThat(silent.awaitEnd()).isTrue();

@@ -9,7 +9,7 @@ import io.paddock.server.peerport.LinkBench;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.peerport.RawPeer;
 import io.paddock.server.peerport.Told;
-import io.paddock.server.peerport.transport.Complaints;
+import io.paddock.server.peerport.transport.RejectedConnectionLog;
 import io.paddock.server.storage.LogLines;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -30,7 +30,7 @@ class QuorumPortStrangersTest {
     @ValueSource(strings = {"GET / HTTP/1.1\r\n\r\n", "\0\0\0\3\0\0\0\0\0\0\0\1\377\377\377\377\377\377\377\377"})
     void whoDoesNotBeginAsALearnerIsSentAwayWithOneLineAndTheCoreHearsNothing(String garbage) throws IOException {
         links.leader();
-        try (LogLines lines = new LogLines(Complaints.class);
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class);
                 RawPeer raw = RawPeer.dial(links.peers.quorumPort(3))) {
             raw.send(garbage.getBytes(StandardCharsets.ISO_8859_1));
             assertThat(raw.awaitEnd()).isTrue();
@@ -46,7 +46,7 @@ class QuorumPortStrangersTest {
     @ValueSource(ints = {-2, 2_097_151, Integer.MAX_VALUE})
     void dataOfAnImpossibleLengthEndsTheLink(int length) throws IOException {
         links.leader();
-        try (LogLines lines = new LogLines(Complaints.class);
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class);
                 RawPeer raw = links.rawLearner(1)) {
             raw.send(new WireOutput().int32(3).int64(1).int32(length).toByteArray());
             assertThat(raw.awaitEnd()).isTrue();
@@ -76,7 +76,7 @@ class QuorumPortStrangersTest {
     void whoSaysNothingIsSentAwayAfterATimeAndTheCoreHearsNothing() throws IOException {
         links.peers.identifyMsMax(50);
         links.leader();
-        try (LogLines lines = new LogLines(Complaints.class);
+        try (LogLines lines = new LogLines(RejectedConnectionLog.class);
                 RawPeer raw = RawPeer.dial(links.peers.quorumPort(3)).send(new byte[] {0, 0, 0, 11})) {
             assertThat(raw.awaitEnd()).isTrue();
             // The learner by which the port was found open has been silent, too.

@@ -65,13 +65,13 @@ class SnapshotThreadTest {
         CompletableFuture<TreeCapture> later = captures.getLast();
         capturing = captures::remove;
         thread.tryRequest();
-        List<CompletableFuture<DataAccess.Taken>> asked = List.of(thread.take(), thread.take());
+        List<CompletableFuture<DataAccess.WrittenSnapshot>> asked = List.of(thread.take(), thread.take());
 
         captured.complete(tree.capture());
         tree.lastZxid(0x100000009L);
         later.complete(tree.capture());
 
-        for (CompletableFuture<DataAccess.Taken> each : asked) {
+        for (CompletableFuture<DataAccess.WrittenSnapshot> each : asked) {
             assertThat(each.get(30, TimeUnit.SECONDS).zxid()).isEqualTo(0x100000009L);
         }
         expect("snapshot.100000007", "snapshot.100000009");
@@ -81,7 +81,7 @@ class SnapshotThreadTest {
     void anOperatorGetsNothingOfATreeThatIsNotShown() throws Exception {
         thread.captureForOperatorBy(() -> CompletableFuture.completedFuture(null));
         thread.tryRequest();
-        CompletableFuture<DataAccess.Taken> asked = thread.take();
+        CompletableFuture<DataAccess.WrittenSnapshot> asked = thread.take();
         captured.complete(tree.capture());
 
         assertThat(asked.get(30, TimeUnit.SECONDS)).isNull();

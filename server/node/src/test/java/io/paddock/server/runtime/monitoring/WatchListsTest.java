@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Path;
-import io.paddock.server.admin.LentMap;
+import io.paddock.server.admin.BudgetedMap;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.watch.WatchKind;
 import io.paddock.server.watch.WatchList;
@@ -26,8 +26,8 @@ class WatchListsTest {
         assertThatThrownBy(() -> lists.lend(WatchList::byPath))
                 .isInstanceOf(ReportTooLong.class)
                 .hasMessageContainingAll("2 MB", "Try again later");
-        LentMap.giveBack(first);
-        LentMap.giveBack(first);
+        BudgetedMap.giveBack(first);
+        BudgetedMap.giveBack(first);
 
         assertThat(lists.lend(WatchList::byPath)).hasSize(30_000);
         assertThatThrownBy(() -> lists.lend(WatchList::byPath)).isInstanceOf(ReportTooLong.class);

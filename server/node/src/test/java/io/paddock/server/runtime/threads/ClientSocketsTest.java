@@ -17,7 +17,7 @@ import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.ClientSaslService;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.PortOptions;
@@ -135,7 +135,7 @@ class ClientSocketsTest {
                 PortOptions.unlimited(1 << 20, 30_000, -1, LOOPS, false),
                 Rig::meter,
                 new NoWords(),
-                ClientLogins.NONE,
+                ClientSaslService.NONE,
                 CustomProviders.NONE,
                 500,
                 wire -> {},

@@ -42,7 +42,7 @@ final class Rig {
 
     final SimDisk disk = new SimDisk(3);
     final Tree tree = new Tree(8);
-    final TreeGate gate = new TreeGate();
+    final TreeReadWriteLock gate = new TreeReadWriteLock();
     final Metrics metrics = new Metrics();
     final AtomicReference<Throwable> fatal = new AtomicReference<>();
     final ReplicaThread replicaThread;

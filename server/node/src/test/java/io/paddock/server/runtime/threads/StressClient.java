@@ -19,7 +19,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.session.MemoryLink;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
-import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.SaslStepResult;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -216,8 +216,8 @@ final class StressClient extends MemoryLink {
     }
 
     @Override
-    public LoginStep login(byte[] token, List<AuthId> identities) {
-        return new LoginStep(ErrorCode.OK, null, identities);
+    public SaslStepResult login(byte[] token, List<AuthId> identities) {
+        return new SaslStepResult(ErrorCode.OK, null, identities);
     }
 
     @Override

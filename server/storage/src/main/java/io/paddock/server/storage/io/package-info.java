@@ -1,5 +1,5 @@
 /**
- * Streams and file names for the other storage packages, and the errors that they report to the operator. {@link TrailingWork} fsyncs a long file in
+ * Streams and file names for the other storage packages, and the errors that they report to the operator. {@link BackgroundFileWork} fsyncs a long file in
  * the background.
  *
  * <p><b>Owner:</b> an open file belongs to one thread. <b>Uses:</b> {@code storage}.

@@ -37,9 +37,9 @@ public final class InspectedLog implements Closeable {
      * @param behind the first valid record after that position, or null
      * @param torn whether this is an incomplete tail as a crash leaves it, which a server truncates
      */
-    public record Finding(long offset, String detail, long lastGoodZxid, Behind behind, boolean torn) {}
+    public record Finding(long offset, String detail, long lastGoodZxid, NextValidRecord behind, boolean torn) {}
 
-    public record Behind(long offset, long zxid) {}
+    public record NextValidRecord(long offset, long zxid) {}
 
     private final DiskFile file;
     private final LogFileReader reader;
@@ -151,7 +151,7 @@ public final class InspectedLog implements Closeable {
                 end.offset(),
                 end.detail(),
                 zxidBefore,
-                found == null ? null : new Behind(found.offset(), found.zxid()),
+                found == null ? null : new NextValidRecord(found.offset(), found.zxid()),
                 tailCheck.judge(reader, end, zxidBefore) != TailCheck.Verdict.CORRUPT);
     }
 

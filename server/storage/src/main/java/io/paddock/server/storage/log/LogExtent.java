@@ -28,8 +28,8 @@ public final class LogExtent {
 
     /** Removes the records from that offset on. The mark goes back first, because an interrupted truncation can leave a hole there. */
     public static void truncate(Disk disk, Path log, long offset) throws IOException {
-        if (ForcedMark.read(disk, log).bytes() > offset) {
-            ForcedMarkWriter.set(disk, log, offset);
+        if (FsyncMark.read(disk, log).bytes() > offset) {
+            FsyncMarkWriter.set(disk, log, offset);
         }
         try (DiskFile file = disk.edit(log)) {
             file.truncate(offset);

@@ -2,7 +2,7 @@ package io.paddock.server.storage.log;
 
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
-import io.paddock.server.storage.io.TrailingWork;
+import io.paddock.server.storage.io.BackgroundFileWork;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.util.List;
  * Makes the end of the log sound before anything is acknowledged on top of it. A torn tail is cut off now, while it is
  * still the newest thing in the directory and therefore known to be one. What was read but perhaps never forced, because
  * the last process died in between, is written once more and forced: whoever has seen it must see it again. Forcing alone
- * is not enough: after a force that failed the system may show bytes, as written, that are on no disk (hazard H41). What the {@link ForcedMark} vouches for is spared.
+ * is not enough: after a force that failed the system may show bytes, as written, that are on no disk (hazard H41). What the {@link FsyncMark} vouches for is spared.
  */
 public final class LogRepair {
 
@@ -22,10 +22,10 @@ public final class LogRepair {
     private LogRepair() {}
 
     /** Writes the newest file once more behind its reader, who says how far it is sound. */
-    public static TrailingWork rewriting(Disk disk, TxnLogReader reader) {
+    public static BackgroundFileWork rewriting(Disk disk, TxnLogReader reader) {
         Path newest = reader.newestFile();
         ByteBuffer chunk = newChunk(); // One step runs at a time.
-        return new TrailingWork((from, to) -> writeAgain(disk, newest, from, to, chunk));
+        return new BackgroundFileWork((from, to) -> writeAgain(disk, newest, from, to, chunk));
     }
 
     /**
@@ -56,15 +56,15 @@ public final class LogRepair {
         }
         disk.forceDirectory(directory);
         if (reader.newestWithRecords() == null) {
-            ForcedMark.remove(disk, directory);
+            FsyncMark.remove(disk, directory);
         } else {
-            ForcedMarkWriter.set(disk, reader.newestWithRecords(), reader.recordsEnd());
+            FsyncMarkWriter.set(disk, reader.newestWithRecords(), reader.recordsEnd());
         }
         return done;
     }
 
     private static String cut(Disk disk, Path log, LogFileEnd end) throws IOException {
-        String saved = CutBytes.save(disk, log, end.offset());
+        String saved = TruncatedTailBackup.save(disk, log, end.offset());
         if (end.offset() == 0) {
             disk.delete(log);
             return log + " had an incomplete header (" + end.detail() + "): removed. " + saved;
@@ -85,7 +85,7 @@ public final class LogRepair {
     /** The same bytes at the same place, which changes nothing and makes the system write them. */
     private static void writeAgain(Disk disk, Path path, long from, long to, ByteBuffer chunk) throws IOException {
         // A failed write of a later batch may have taken the rest of its first block with it.
-        long forced = ForcedMark.read(disk, path).bytes() - CHUNK_BYTES;
+        long forced = FsyncMark.read(disk, path).bytes() - CHUNK_BYTES;
         try (DiskFile file = disk.edit(path)) {
             long end = Math.min(to, file.size());
             for (long at = Math.max(from, forced); at < end; at += CHUNK_BYTES) {

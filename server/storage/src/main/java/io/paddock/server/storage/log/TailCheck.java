@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /**
  * Decides whether a crash explains the unreadable bytes in a log file (storage, section 4.6; hazard H42). Recovery and the tools all use it.
- * Create it before reading the file: a running server may move the {@link ForcedMark} past bytes that were read too early. Immutable.
+ * Create it before reading the file: a running server may move the {@link FsyncMark} past bytes that were read too early. Immutable.
  */
 public final class TailCheck {
 
@@ -26,17 +26,17 @@ public final class TailCheck {
         CORRUPT
     }
 
-    private final ForcedMark mark;
+    private final FsyncMark mark;
     private final long nextLogZxid;
 
     public TailCheck(Disk disk, Path log, long nextLogZxid) {
-        this.mark = ForcedMark.read(disk, log);
+        this.mark = FsyncMark.read(disk, log);
         this.nextLogZxid = nextLogZxid;
     }
 
     /** Looks for the next log in the file's directory. */
     public static TailCheck of(Disk disk, Path log) {
-        long zxid = ForcedMark.zxidOf(log);
+        long zxid = FsyncMark.zxidOf(log);
         try {
             for (LogFile other : LogFile.list(disk, log.toAbsolutePath().getParent())) {
                 if (zxid >= 0 && other.zxid() > zxid) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A file is fsynced before the next one is created. A file with records is never appended to after that, or after
  *       a restart.
  *   <li>After a failed write or fsync, every further append or fsync fails. A second fsync could report success for lost data.
- *   <li>The {@link ForcedMark} names a file before the file is created, and never covers bytes that are not fsynced.
+ *   <li>The {@link FsyncMark} names a file before the file is created, and never covers bytes that are not fsynced.
  * </ol>
  *
  * <p>Owned by the log thread.
@@ -40,7 +40,7 @@ public final class TxnLog implements Closeable {
     private Path path;
 
     /** Null without an open file, and without {@code forceSync}. */
-    private ForcedMarkWriter mark;
+    private FsyncMarkWriter mark;
 
     /** How much of the current file is durable; 0 before its first batch. */
     private long forcedBytes;
@@ -94,7 +94,7 @@ public final class TxnLog implements Closeable {
         try {
             if (!writer.isOpen() || (rollPending && zxid > lastZxid)) {
                 force(); // A record that repeats the last zxid can follow the roll.
-                startFile(zxid, ForcedMark.FirstRecord.of(payload, length));
+                startFile(zxid, FsyncMark.FirstRecord.of(payload, length));
             }
             writer.append(payload, length);
         } catch (IOException e) {
@@ -138,7 +138,7 @@ public final class TxnLog implements Closeable {
         try {
             return mark == null ? Long.MAX_VALUE : mark.update(forcedBytes, nowMs);
         } catch (IOException e) {
-            throw fail("writing " + ForcedMark.NAME, e);
+            throw fail("writing " + FsyncMark.NAME, e);
         }
     }
 
@@ -148,7 +148,7 @@ public final class TxnLog implements Closeable {
                 mark.sync(forcedBytes);
             }
         } catch (IOException e) {
-            throw fail("writing " + ForcedMark.NAME, e);
+            throw fail("writing " + FsyncMark.NAME, e);
         }
     }
 
@@ -200,7 +200,7 @@ public final class TxnLog implements Closeable {
         }
     }
 
-    private void startFile(long zxid, ForcedMark.FirstRecord first) throws IOException {
+    private void startFile(long zxid, FsyncMark.FirstRecord first) throws IOException {
         LogFile log = LogFile.in(directory, zxid);
         bytesOffset += writer.fileBytes();
         closeFile();
@@ -208,10 +208,10 @@ public final class TxnLog implements Closeable {
         deleteIfEmpty(log);
         forcedBytes = 0;
         if (options.forceSync()) {
-            listener.extending(ForcedMark.BYTES);
-            mark = new ForcedMarkWriter(disk, path, 0, first);
+            listener.extending(FsyncMark.BYTES);
+            mark = new FsyncMarkWriter(disk, path, 0, first);
         } else {
-            ForcedMark.remove(disk, directory);
+            FsyncMark.remove(disk, directory);
         }
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
@@ -243,7 +243,7 @@ public final class TxnLog implements Closeable {
     }
 
     private void closeFile() {
-        ForcedMarkWriter open = mark;
+        FsyncMarkWriter open = mark;
         mark = null;
         try (open) {
             writer.closeFile();

@@ -218,7 +218,7 @@ public final class TxnLogReader implements Closeable {
             return true;
         }
         if (zxid > lastZxid) {
-            throw LogDamage.gap(current.log(), current.offset(), lastZxid, zxid);
+            throw LogCorruptionErrors.gap(current.log(), current.offset(), lastZxid, zxid);
         }
         if (zxid == lastZxid && current.type() == -1) {
             return true;
@@ -227,7 +227,7 @@ public final class TxnLogReader implements Closeable {
             earlier = new EarlierRecords(logs.subList(0, nextLog - 1));
         }
         if (!earlier.hold(current)) {
-            throw LogDamage.backwards(current.log(), current.offset(), lastZxid, zxid);
+            throw LogCorruptionErrors.backwards(current.log(), current.offset(), lastZxid, zxid);
         }
         return false;
     }
@@ -250,7 +250,7 @@ public final class TxnLogReader implements Closeable {
     private void refuseIfNotNext(long zxid, LogFile where, long offset) {
         if (!tears.isEmpty() && zxid > lastZxid && !follows(zxid)) {
             Tear tear = tears.get(0);
-            throw LogDamage.inLog(
+            throw LogCorruptionErrors.inLog(
                     tear.log,
                     tear.end,
                     lastZxid,
@@ -298,11 +298,11 @@ public final class TxnLogReader implements Closeable {
             evidence = "the newer log " + next.path().getFileName() + " holds transactions from "
                     + Zxid.toHex(next.zxid()) + " on";
         }
-        return LogDamage.inLog(reader.log(), reader.end(), lastGood, evidence);
+        return LogCorruptionErrors.inLog(reader.log(), reader.end(), lastGood, evidence);
     }
 
     private String markText() {
-        return ForcedMark.NAME + " records that " + tailCheck.forcedBytes() + " bytes were fsynced";
+        return FsyncMark.NAME + " records that " + tailCheck.forcedBytes() + " bytes were fsynced";
     }
 
     private static EarlierRecords closed(EarlierRecords records) throws IOException {

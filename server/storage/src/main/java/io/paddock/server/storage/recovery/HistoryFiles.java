@@ -3,7 +3,7 @@ package io.paddock.server.storage.recovery;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.log.ForcedMark;
+import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogExtent;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
@@ -120,7 +120,7 @@ public final class HistoryFiles {
             logs.add(0, log.path());
         }
         clear(logDirectory, logs, keep);
-        ForcedMark.remove(disk, logDirectory);
+        FsyncMark.remove(disk, logDirectory);
     }
 
     /** Like {@link #replace}, for a history that a recovery has given up. It may have the only copy of acknowledged writes, so no purge removes it. */

@@ -3,8 +3,8 @@ package io.paddock.server.storage.recovery;
 import io.paddock.common.Zxid;
 import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.storage.io.TrailingWork;
-import io.paddock.server.storage.log.LogDamage;
+import io.paddock.server.storage.io.BackgroundFileWork;
+import io.paddock.server.storage.log.LogCorruptionErrors;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.tree.Tree;
@@ -40,7 +40,7 @@ final class LogReplay {
     }
 
     /** Replays the reader's transactions, and reports to {@code onNewestFile} how far the newest file is valid. */
-    void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
+    void run(Tree tree, TxnLogReader reader, BackgroundFileWork onNewestFile) throws IOException {
         Path newest = reader.newestFile();
         results.restart(tree.lastZxid());
         while (reader.next()) {
@@ -97,7 +97,8 @@ final class LogReplay {
             results.onApplied(logged, outcome);
             digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
         } catch (RuntimeException e) {
-            throw LogDamage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
+            throw LogCorruptionErrors.inTransaction(
+                    reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
         }
         replayed++;
         replayedBytes += payload.length + LogFormat.FRAME_BYTES;

@@ -3,7 +3,7 @@ package io.paddock.server.storage.recovery;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
-import io.paddock.server.storage.log.ForcedMark;
+import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.FileNotFoundException;
@@ -142,10 +142,9 @@ public final class Quarantine {
         for (String name : names) {
             disk.rename(directory.resolve(name), folder.resolve(name));
         }
-        Path mark = directory.resolve(ForcedMark.NAME);
+        Path mark = directory.resolve(FsyncMark.NAME);
         if (disk.exists(mark)) {
-            disk.rename(
-                    mark, folder.resolve(ForcedMark.NAME)); // The tools need it to judge the logs as the server did.
+            disk.rename(mark, folder.resolve(FsyncMark.NAME)); // The tools need it to judge the logs as the server did.
         }
         disk.forceDirectory(folder);
         disk.forceDirectory(directory);

@@ -2,8 +2,8 @@ package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.BackgroundFileWork;
 import io.paddock.server.storage.io.FileName;
-import io.paddock.server.storage.io.TrailingWork;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogRepair;
 import io.paddock.server.storage.log.TxnLogReader;
@@ -263,7 +263,7 @@ public final class Recovery {
                     logDirectory.equals(snapDirectory) ? logDirectory : logDirectory + " and " + snapDirectory);
         }
         try (TxnLogReader reader = TxnLogReader.recovering(disk, logDirectory, snapshotZxid, options.recordBytesMax());
-                TrailingWork rewriting = LogRepair.rewriting(disk, reader)) {
+                BackgroundFileWork rewriting = LogRepair.rewriting(disk, reader)) {
             replay.run(tree, reader, rewriting);
             requireReached(tree.lastZxid());
             for (String repair : LogRepair.apply(disk, logDirectory, reader, rewriting.await())) {

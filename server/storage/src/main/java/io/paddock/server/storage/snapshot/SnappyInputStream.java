@@ -13,7 +13,7 @@ final class SnappyInputStream extends InputStream {
     private static final int CHUNK_BYTES_MAX = 64 << 20;
 
     private final DataInputStream file;
-    private final SnappyUnpacker unpacker = new SnappyUnpacker(CHUNK_BYTES_MAX);
+    private final SnappyDecompressor unpacker = new SnappyDecompressor(CHUNK_BYTES_MAX);
     private byte[] chunk = new byte[2 * SnappyFraming.BLOCK_BYTES];
 
     /** Of what was unpacked last. */
@@ -75,11 +75,11 @@ final class SnappyInputStream extends InputStream {
 
     private void unpack(int length) throws IOException {
         int read;
-        if (length > chunk.length - SnappyUnpacker.SLACK_BYTES) {
+        if (length > chunk.length - SnappyDecompressor.SLACK_BYTES) {
             byte[] there = file.readNBytes(
                     length); // Grows with the bytes that are there, not with the length that is claimed.
             read = there.length;
-            chunk = Arrays.copyOf(there, read + SnappyUnpacker.SLACK_BYTES);
+            chunk = Arrays.copyOf(there, read + SnappyDecompressor.SLACK_BYTES);
         } else {
             read = file.readNBytes(chunk, 0, length);
         }

@@ -8,8 +8,8 @@ import java.io.OutputStream;
 final class SnappyOutputStream extends OutputStream {
 
     private final DataOutputStream file;
-    private final SnappyPacker packer = new SnappyPacker();
-    private final byte[] block = new byte[SnappyFraming.BLOCK_BYTES + SnappyUnpacker.SLACK_BYTES];
+    private final SnappyCompressor packer = new SnappyCompressor();
+    private final byte[] block = new byte[SnappyFraming.BLOCK_BYTES + SnappyDecompressor.SLACK_BYTES];
     private int filled;
 
     SnappyOutputStream(OutputStream file) throws IOException {

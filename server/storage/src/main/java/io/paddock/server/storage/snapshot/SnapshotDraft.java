@@ -3,8 +3,8 @@ package io.paddock.server.storage.snapshot;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.io.BackgroundFileWork;
 import io.paddock.server.storage.io.FileName;
-import io.paddock.server.storage.io.TrailingWork;
 import io.paddock.server.storage.io.WritePace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ public final class SnapshotDraft implements AutoCloseable {
     /** Null if it could not be made. */
     private DiskFile file;
 
-    private final TrailingWork forces = new TrailingWork((from, to) -> file.force());
+    private final BackgroundFileWork forces = new BackgroundFileWork((from, to) -> file.force());
     private long position;
     private boolean givenUp;
     private boolean finished;
@@ -120,7 +120,7 @@ public final class SnapshotDraft implements AutoCloseable {
         });
         append(end);
         finished = true;
-        return CompletableFuture.supplyAsync(this::settle, TrailingWork::inBackground)::join;
+        return CompletableFuture.supplyAsync(this::settle, BackgroundFileWork::inBackground)::join;
     }
 
     /** Waits for the disk, and leaves a whole file or none. */

@@ -1,7 +1,7 @@
 package io.paddock.server.storage.transfer;
 
 import io.paddock.server.storage.Disk;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -37,7 +37,8 @@ public final class CatchUpLog {
      * @param inTime whether the log may be read any further: the learner hears nothing meanwhile
      * @throws IOException if the log does not give all of it, or not in time
      */
-    public LogDiff tryFindDiff(long link, Lack lack, LogDiff.Limits limits, BooleanSupplier inTime) throws IOException {
+    public LogDiff tryFindDiff(long link, MissingTxnRange lack, LogDiff.Limits limits, BooleanSupplier inTime)
+            throws IOException {
         return LogDiff.tryFind(reader(link, lack), lack, limits, inTime);
     }
 
@@ -45,7 +46,8 @@ public final class CatchUpLog {
      * As {@link #tryFindDiff}, but returns as much of the beginning as the limit on the heap allows, and at least one transaction. Returns null if
      * that would be all, or if the whole lack is beyond one of the other limits.
      */
-    public LogPart tryFindPart(long link, Lack lack, LogDiff.Limits limits, BooleanSupplier inTime) throws IOException {
+    public LogPart tryFindPart(long link, MissingTxnRange lack, LogDiff.Limits limits, BooleanSupplier inTime)
+            throws IOException {
         return LogPart.tryFind(reader(link, lack), lack, limits, inTime);
     }
 
@@ -58,7 +60,7 @@ public final class CatchUpLog {
                 .orElse(Long.MAX_VALUE);
     }
 
-    private synchronized Reader reader(long link, Lack lack) {
+    private synchronized Reader reader(long link, MissingTxnRange lack) {
         forgetIdle();
         Reader reader = readers.computeIfAbsent(link, first -> new Reader());
         reader.keepFrom(lack.logged().get(0).first());
@@ -78,7 +80,7 @@ public final class CatchUpLog {
         /** The last record of the last part, or null. */
         private volatile LoggedSpans.Position sent;
 
-        LoggedSpans open(Lack lack) throws IOException {
+        LoggedSpans open(MissingTxnRange lack) throws IOException {
             return new LoggedSpans(disk, directory, lack.logged(), sent);
         }
 

@@ -50,7 +50,7 @@ public final class HistoryKeeper {
             Supplier<RecoveryOptions> recovery) {}
 
     /** Writes a quarantine marker. */
-    private interface Declaration {
+    private interface QuarantineMarkerWriter {
         void run() throws IOException;
     }
 
@@ -163,7 +163,7 @@ public final class HistoryKeeper {
                         + quarantine.marker() + " before you restart it.");
     }
 
-    private String declare(Declaration declaration, String consequence) {
+    private String declare(QuarantineMarkerWriter declaration, String consequence) {
         try {
             beforeSmallFile.run();
             declaration.run();

@@ -1,7 +1,7 @@
 package io.paddock.server.storage.transfer;
 
 import io.paddock.server.zab.history.TxnFootprint;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -40,16 +40,16 @@ public final class LogDiff {
 
     private final CatchUpLog.Reader reader;
     private final LoggedSpans logged;
-    private final Lack lack;
+    private final MissingTxnRange lack;
 
-    private LogDiff(CatchUpLog.Reader reader, LoggedSpans logged, Lack lack) {
+    private LogDiff(CatchUpLog.Reader reader, LoggedSpans logged, MissingTxnRange lack) {
         this.reader = reader;
         this.logged = logged;
         this.lack = lack;
     }
 
     /** See {@link CatchUpLog#tryFindDiff}. */
-    static LogDiff tryFind(CatchUpLog.Reader reader, Lack lack, Limits limits, BooleanSupplier inTime)
+    static LogDiff tryFind(CatchUpLog.Reader reader, MissingTxnRange lack, Limits limits, BooleanSupplier inTime)
             throws IOException {
         long count = lack.count();
         long sentBytes = count * SENT_BYTES;

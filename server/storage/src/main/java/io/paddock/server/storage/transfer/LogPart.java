@@ -1,7 +1,7 @@
 package io.paddock.server.storage.transfer;
 
 import io.paddock.server.zab.history.TxnFootprint;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
@@ -26,7 +26,8 @@ public final class LogPart {
     }
 
     /** See {@link CatchUpLog#tryFindPart}. */
-    static LogPart tryFind(CatchUpLog.Reader reader, Lack lack, LogDiff.Limits limits, BooleanSupplier inTime)
+    static LogPart tryFind(
+            CatchUpLog.Reader reader, MissingTxnRange lack, LogDiff.Limits limits, BooleanSupplier inTime)
             throws IOException {
         try (LoggedSpans logged = reader.open(lack)) {
             if (logged.firstFileBytes() > limits.fileBytes()) {

@@ -5,7 +5,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.recovery.RecoveryOptions;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 final class LoggedSpans implements Closeable {
 
     private final Disk disk;
-    private final List<Lack.Span> spans;
+    private final List<MissingTxnRange.Span> spans;
 
     /** From the one that holds the first transaction. */
     private final List<LogFile> logs;
@@ -42,7 +42,7 @@ final class LoggedSpans implements Closeable {
     record Position(Path file, long offset, long zxid) {}
 
     /** {@code earlier} saves the search up to it, if it is not null. The log must not have been truncated or replaced since. */
-    LoggedSpans(Disk disk, Path directory, List<Lack.Span> spans, Position earlier) throws IOException {
+    LoggedSpans(Disk disk, Path directory, List<MissingTxnRange.Span> spans, Position earlier) throws IOException {
         this.disk = disk;
         this.spans = spans;
         this.wanted = spans.get(0).first();

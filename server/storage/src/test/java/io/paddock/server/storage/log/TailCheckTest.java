@@ -68,9 +68,9 @@ class TailCheckTest {
                  | 961  | 962  | 11 |
             """)
     void allReadersAgree(Long mark, int from, int to, byte value, Long lastZxid) throws IOException {
-        ForcedMark.remove(disk, LOGS);
+        FsyncMark.remove(disk, LOGS);
         if (mark != null) {
-            ForcedMarkWriter.set(disk, LOG, mark);
+            FsyncMarkWriter.set(disk, LOG, mark);
         }
         fill(from, to, value);
 
@@ -93,7 +93,7 @@ class TailCheckTest {
     @CsvSource({"22, checksum", "100, value", "2060, end mark"})
     void zerosInAValueDoNotExcuseAFlippedBit(int position, String field) throws IOException {
         writeAsZooKeeper(Arrays.copyOf(Records.of(1, 0), 2032));
-        ForcedMark.remove(disk, LOGS);
+        FsyncMark.remove(disk, LOGS);
         disk.flip(LOG, position, 1);
         assertThatThrownBy(this::repair, field).isInstanceOf(DamagedData.class);
     }
@@ -123,7 +123,7 @@ class TailCheckTest {
     void aLogThatAnotherProgramHasTruncatedIsIntact() throws IOException {
         disk.edit(LOG).truncate(951);
         assertThat(repair()).isEmpty();
-        assertThat(ForcedMark.read(disk, LOG).bytes()).isEqualTo(951);
+        assertThat(FsyncMark.read(disk, LOG).bytes()).isEqualTo(951);
     }
 
     @Test
@@ -173,19 +173,19 @@ class TailCheckTest {
         disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
         assertThat(disk.tryRead(copy, 0, (int) disk.size(copy)).flip()).isEqualTo(cut);
 
-        for (int i = 0; i < CutBytes.FILES_MAX; i++) {
+        for (int i = 0; i < TruncatedTailBackup.FILES_MAX; i++) {
             fill(951, 960, (byte) 1);
             repair();
         }
         assertThat(copies())
-                .hasSize(CutBytes.FILES_MAX)
+                .hasSize(TruncatedTailBackup.FILES_MAX)
                 .doesNotContain(copy.getFileName().toString());
     }
 
     @Test
     void aFullDiskDoesNotPreventTheRepair() throws IOException {
         tearBatch();
-        ForcedMark.remove(disk, LOGS);
+        FsyncMark.remove(disk, LOGS);
         disk.capacity(951);
         assertThat(repair()).singleElement().asString().contains("not saved: No space left");
         assertThat(disk.list(LOGS)).containsExactly("log.1");
@@ -201,12 +201,12 @@ class TailCheckTest {
 
     private List<String> copies() throws IOException {
         return disk.list(LOGS).stream()
-                .filter(name -> name.startsWith(CutBytes.PREFIX))
+                .filter(name -> name.startsWith(TruncatedTailBackup.PREFIX))
                 .toList();
     }
 
     private void tearBatch() throws IOException {
-        ForcedMarkWriter.set(disk, LOG, 951);
+        FsyncMarkWriter.set(disk, LOG, 951);
         fill(951, 1024, (byte) 0);
     }
 

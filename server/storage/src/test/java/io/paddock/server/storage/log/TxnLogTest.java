@@ -90,12 +90,12 @@ class TxnLogTest {
         assertThat(log.forcedZxid()).isEqualTo(2);
         assertThat(log.recordsSinceRoll()).isZero();
         assertThat(log.bytesSinceRoll()).isZero();
-        assertThat(disk.list(LOGS)).containsExactly("log.1", ForcedMark.NAME);
+        assertThat(disk.list(LOGS)).containsExactly("log.1", FsyncMark.NAME);
         log.append(3, Records.of(3, 10));
         log.force();
         assertThat(log.recordsSinceRoll()).isEqualTo(1);
         assertThat(log.bytesSinceRoll()).isEqualTo(16 + 4096);
-        assertThat(disk.list(LOGS)).containsExactly("log.1", "log.3", ForcedMark.NAME);
+        assertThat(disk.list(LOGS)).containsExactly("log.1", "log.3", FsyncMark.NAME);
         assertThat(Records.recover(disk, 0)).containsExactly(1L, 2L, 3L);
     }
 
@@ -106,7 +106,7 @@ class TxnLogTest {
             log.append(zxid, Records.of(zxid, 1000));
             log.force();
         }
-        assertThat(disk.list(LOGS)).containsExactly("log.11", "log.a", ForcedMark.NAME);
+        assertThat(disk.list(LOGS)).containsExactly("log.11", "log.a", FsyncMark.NAME);
         assertThat(log.recordsSinceRoll()).isEqualTo(10);
         assertThat(log.bytesSinceRoll())
                 .isEqualTo(disk.size(LOGS.resolve("log.a")) + disk.size(LOGS.resolve("log.11")));
@@ -120,7 +120,7 @@ class TxnLogTest {
         log.append(1, Records.error(1));
         log.append(2, Records.of(2, 10));
         log.force();
-        assertThat(disk.list(LOGS)).containsExactly("log.1", "log.2", ForcedMark.NAME);
+        assertThat(disk.list(LOGS)).containsExactly("log.1", "log.2", FsyncMark.NAME);
         assertThat(Records.recover(disk, 0)).containsExactly(1L, 1L, 2L);
     }
 

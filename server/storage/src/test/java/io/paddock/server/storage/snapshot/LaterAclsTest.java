@@ -12,8 +12,8 @@ import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.Records;
-import io.paddock.server.storage.recovery.GivenSnapshot;
 import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.recovery.SuppliedSnapshot;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.storage.transfer.SnapshotIntake;
 import io.paddock.server.tree.StatPersisted;
@@ -120,7 +120,8 @@ class LaterAclsTest {
                 WriteResults.DEFAULT_BYTES);
         try (TreeCapture capture = read().capture()) {
             java.nio.file.Path file = new SnapshotWriter(disk, directory, SnapshotOptions.DEFAULTS).write(capture);
-            assertThatThrownBy(() -> GivenSnapshot.read(disk, file, options)).hasMessageContaining("the ACL of /set");
+            assertThatThrownBy(() -> SuppliedSnapshot.read(disk, file, options))
+                    .hasMessageContaining("the ACL of /set");
             RecoveryOptions trusting = new RecoveryOptions(
                     false,
                     false,
@@ -133,7 +134,7 @@ class LaterAclsTest {
                     SnapshotOptions.DEFAULTS,
                     true,
                     WriteResults.DEFAULT_BYTES);
-            assertThat(UnknownAcl.findUser(GivenSnapshot.read(disk, file, trusting)))
+            assertThat(UnknownAcl.findUser(SuppliedSnapshot.read(disk, file, trusting)))
                     .isEqualTo(SET);
         }
     }

@@ -75,13 +75,13 @@ class SnappyTest {
 
     @Test
     void whatPacksWorstHasRoom() throws IOException {
-        byte[] block = new byte[SnappyFraming.BLOCK_BYTES + SnappyUnpacker.SLACK_BYTES];
+        byte[] block = new byte[SnappyFraming.BLOCK_BYTES + SnappyDecompressor.SLACK_BYTES];
         for (int period = 60; period < 72; period++) {
             new Random(period).nextBytes(block);
             for (int at = 3_000; at < SnappyFraming.BLOCK_BYTES; at += period) {
                 System.arraycopy(block, at - 40 * period, block, at, Integer.BYTES);
             }
-            SnappyPacker packer = new SnappyPacker();
+            SnappyCompressor packer = new SnappyCompressor();
             int length = packer.pack(block, SnappyFraming.BLOCK_BYTES);
             assertThat(Snappy.uncompress(Arrays.copyOf(packer.bytes(), length)))
                     .isEqualTo(Arrays.copyOf(block, SnappyFraming.BLOCK_BYTES));
@@ -89,8 +89,8 @@ class SnappyTest {
     }
 
     private static byte[] unpack(byte[] block) throws IOException {
-        SnappyUnpacker unpacker = new SnappyUnpacker(1 << 20);
-        int size = unpacker.unpack(Arrays.copyOf(block, block.length + SnappyUnpacker.SLACK_BYTES), block.length);
+        SnappyDecompressor unpacker = new SnappyDecompressor(1 << 20);
+        int size = unpacker.unpack(Arrays.copyOf(block, block.length + SnappyDecompressor.SLACK_BYTES), block.length);
         return Arrays.copyOf(unpacker.bytes(), size);
     }
 

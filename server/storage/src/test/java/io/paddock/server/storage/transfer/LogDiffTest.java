@@ -16,7 +16,7 @@ import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -60,10 +60,10 @@ class LogDiffTest {
         for (String file : files.split(" ", -1)) {
             Records.write(disk, Records.small(), zxids(file, ","));
         }
-        Lack lack = new Lack(
+        MissingTxnRange lack = new MissingTxnRange(
                 Stream.of(spans.split(" ", -1))
                         .map(span -> zxids(span, "-"))
-                        .map(ends -> new Lack.Span(ends[0], ends[1]))
+                        .map(ends -> new MissingTxnRange.Span(ends[0], ends[1]))
                         .toList(),
                 List.of());
         if (expected.startsWith("lacks")) {
@@ -77,7 +77,8 @@ class LogDiffTest {
     @Test
     void whatIsNotOnDiskYetFollowsFromMemory() throws IOException {
         Records.write(disk, Records.small(), 1, 2, 3);
-        Lack lack = new Lack(List.of(new Lack.Span(2, 3)), List.of(Proposal.toBeSent(Records.of(4, 40))));
+        MissingTxnRange lack = new MissingTxnRange(
+                List.of(new MissingTxnRange.Span(2, 3)), List.of(Proposal.toBeSent(Records.of(4, 40))));
         find(lack, NONE).sendTo(sent::add);
         assertSent(2, 3, 4);
     }
@@ -206,12 +207,12 @@ class LogDiffTest {
         assertThat(timed.oldestNeeded()).isEqualTo(Long.MAX_VALUE);
     }
 
-    private LogDiff find(Lack lack, LogDiff.Limits limits) throws IOException {
+    private LogDiff find(MissingTxnRange lack, LogDiff.Limits limits) throws IOException {
         return catchUps.tryFindDiff(1, lack, limits, () -> true);
     }
 
-    private static Lack lack(long first, long last) {
-        return new Lack(List.of(new Lack.Span(first, last)), List.of());
+    private static MissingTxnRange lack(long first, long last) {
+        return new MissingTxnRange(List.of(new MissingTxnRange.Span(first, last)), List.of());
     }
 
     private static long[] zxids(String text, String between) {

@@ -11,7 +11,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.InspectedLog;
-import io.paddock.server.storage.log.LogDamage;
+import io.paddock.server.storage.log.LogCorruptionErrors;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.TailCheck;
 import io.paddock.server.storage.log.TxnLogReader;
@@ -193,7 +193,7 @@ final class Inspector {
         try {
             return LoggedTxn.decode(reader.payload()).header().timeMs();
         } catch (MalformedRecord e) {
-            throw LogDamage.inTransaction(reader.file(), reader.offset(), reader.zxid(), e.getMessage());
+            throw LogCorruptionErrors.inTransaction(reader.file(), reader.offset(), reader.zxid(), e.getMessage());
         }
     }
 

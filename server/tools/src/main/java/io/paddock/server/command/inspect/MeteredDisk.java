@@ -3,7 +3,7 @@ package io.paddock.server.command.inspect;
 import io.paddock.server.doctor.installation.ReadOnlyDisk;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.toolkit.Progress;
-import io.paddock.server.toolkit.WatchedFile;
+import io.paddock.server.toolkit.ProgressReportingFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,6 +19,6 @@ final class MeteredDisk extends ReadOnlyDisk {
     @Override
     public DiskFile read(Path file) throws IOException {
         progress.begin("Reading " + file.getFileName(), size(file));
-        return new WatchedFile(file, progress);
+        return new ProgressReportingFile(file, progress);
     }
 }

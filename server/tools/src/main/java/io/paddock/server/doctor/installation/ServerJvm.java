@@ -102,7 +102,7 @@ final class ServerJvm {
     static String text(Path file) throws IOException {
         try {
             return TextFile.read(file, StandardCharsets.UTF_8);
-        } catch (TextFile.NotInEncoding e) {
+        } catch (TextFile.WrongEncoding e) {
             return TextFile.read(file, StandardCharsets.ISO_8859_1); // The shell accepts any bytes.
         }
     }

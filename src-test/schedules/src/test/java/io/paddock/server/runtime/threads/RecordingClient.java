@@ -12,7 +12,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.session.MemoryLink;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
-import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.SaslStepResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +99,7 @@ final class RecordingClient extends MemoryLink {
     }
 
     @Override
-    public LoginStep login(byte[] token, List<AuthId> identities) {
+    public SaslStepResult login(byte[] token, List<AuthId> identities) {
         throw new AssertionError("this client does not use SASL");
     }
 

@@ -63,7 +63,7 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, In
         }
     }
 
-    final TreeGate gate = new TreeGate();
+    final TreeReadWriteLock gate = new TreeReadWriteLock();
     private final Queue<ReplicaInput> inputs = new ConcurrentLinkedQueue<>();
     private final Queue<Long> unsynced = new ArrayDeque<>();
     private final ReplicaDriver driver = new ReplicaDriver(TICK_MS, TICK_MS, gate, this, this);

@@ -73,7 +73,7 @@ class ThreadSchedulesTest {
     }
 
     private static final class ReadersAndWriter extends Race {
-        private final TreeGate gate = new TreeGate();
+        private final TreeReadWriteLock gate = new TreeReadWriteLock();
         private final Semaphore wakeUps = new Semaphore(0);
         private final int[] sums;
         private int left;

@@ -82,7 +82,7 @@ class MemberBeansTest {
     private static void sendObserver(TestEnsemble ensemble, String master) throws IOException, JMException {
         ObjectName observer =
                 new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id4,name1=replica.4,name2=Observer");
-        ShownBean.ask(ensemble.server(4), beans -> {
+        ObservedMBean.ask(ensemble.server(4), beans -> {
             beans.setAttribute(observer, new Attribute("LearnerMaster", master));
             return null;
         });
@@ -96,7 +96,7 @@ class MemberBeansTest {
             String role = ensemble.mode(sid);
             try (RawClient client = RawClient.session(ensemble.server(sid).port())) {
                 assertThat(client.session().id()).isNotZero();
-                ShownBean.ask(ensemble.server(sid), ShownBean::all)
+                ObservedMBean.ask(ensemble.server(sid), ObservedMBean::all)
                         .forEach((name, bean) -> shapes.put(role + ": " + withRoles(name, ensemble), bean.shape()));
             }
         }
@@ -107,9 +107,9 @@ class MemberBeansTest {
         long sid = ensemble.leader();
         ObjectName leader = new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id" + sid
                 + ",name1=replica." + sid + ",name2=Leader");
-        String followers =
-                ShownBean.ask(ensemble.server(sid), beans -> (String) beans.invoke(leader, "followerInfo", null, null));
-        String nonVoting = ShownBean.ask(
+        String followers = ObservedMBean.ask(
+                ensemble.server(sid), beans -> (String) beans.invoke(leader, "followerInfo", null, null));
+        String nonVoting = ObservedMBean.ask(
                 ensemble.server(sid), beans -> (String) beans.invoke(leader, "nonVotingFollowerInfo", null, null));
         assertThat(followers.lines())
                 .hasSize(1)
@@ -135,7 +135,7 @@ class MemberBeansTest {
         }
         String self = "name0=ReplicatedServer_id" + leader + ",name1=replica." + leader;
         Eventually.eventually(LIMIT, () -> {
-            Map<String, ShownBean> now = ShownBean.ask(ensemble.server(leader), ShownBean::all);
+            Map<String, ObservedMBean> now = ObservedMBean.ask(ensemble.server(leader), ObservedMBean::all);
             assertThat(now).containsKey(self + ",name2=LeaderElection").doesNotContainKey(self + ",name2=Leader");
             assertThat(now.get(self).values()).containsEntry("State", "looking");
             return now;

@@ -98,7 +98,7 @@ class StandaloneBeansTest {
         try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory.resolve("no-signals"))
                 .jvm("-Xrs")
                 .start()) {
-            assertThat(ShownBean.ask(server, ShownBean::all)).containsKey(SERVER);
+            assertThat(ObservedMBean.ask(server, ObservedMBean::all)).containsKey(SERVER);
         }
     }
 
@@ -114,14 +114,15 @@ class StandaloneBeansTest {
             }
             Eventually.eventually(
                     LIMIT,
-                    () -> assertThat(ShownBean.ask(server, ShownBean::all)).doesNotContainKey(CONNECTION));
+                    () -> assertThat(ObservedMBean.ask(server, ObservedMBean::all))
+                            .doesNotContainKey(CONNECTION));
         }
     }
 
     private static void awaitLastOperation(ServerProcess server, String operation) {
         Eventually.eventually(
                 LIMIT,
-                () -> assertThat(ShownBean.ask(server, ShownBean::all))
+                () -> assertThat(ObservedMBean.ask(server, ObservedMBean::all))
                         .hasEntrySatisfying(
                                 CONNECTION,
                                 bean -> assertThat(bean.values()).containsEntry("LastOperation", operation)));
@@ -129,12 +130,12 @@ class StandaloneBeansTest {
 
     @Test
     void eachHasApachesNameAttributesAndOperations() throws IOException, JMException {
-        assertThat(shapes(ShownBean.ask(ours, ShownBean::all)))
-                .containsExactlyEntriesOf(shapes(ShownBean.ask(apache, ShownBean::all)))
+        assertThat(shapes(ObservedMBean.ask(ours, ObservedMBean::all)))
+                .containsExactlyEntriesOf(shapes(ObservedMBean.ask(apache, ObservedMBean::all)))
                 .hasSize(3);
     }
 
-    private static Map<String, String> shapes(Map<String, ShownBean> beans) {
+    private static Map<String, String> shapes(Map<String, ObservedMBean> beans) {
         Map<String, String> shapes = new TreeMap<>();
         beans.forEach((name, bean) -> shapes.put(name, bean.shape()));
         return shapes;
@@ -153,7 +154,7 @@ class StandaloneBeansTest {
 
     private static List<String> writable(ServerProcess process) throws IOException, JMException {
         ObjectName name = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port" + process.port());
-        return Stream.of(ShownBean.ask(process, server -> server.getMBeanInfo(name))
+        return Stream.of(ObservedMBean.ask(process, server -> server.getMBeanInfo(name))
                         .getAttributes())
                 .filter(MBeanAttributeInfo::isWritable)
                 .map(MBeanAttributeInfo::getName)
@@ -162,13 +163,13 @@ class StandaloneBeansTest {
 
     @Test
     void theirValuesAreApaches() throws IOException, JMException {
-        Map<String, ShownBean> apaches = ShownBean.ask(apache, ShownBean::all);
-        ShownBean.ask(ours, ShownBean::all)
+        Map<String, ObservedMBean> apaches = ObservedMBean.ask(apache, ObservedMBean::all);
+        ObservedMBean.ask(ours, ObservedMBean::all)
                 .forEach((name, bean) ->
                         assertThat(lasting(bean)).as(name).containsExactlyEntriesOf(lasting(apaches.get(name))));
     }
 
-    private static Map<String, Object> lasting(ShownBean bean) {
+    private static Map<String, Object> lasting(ObservedMBean bean) {
         Map<String, Object> values = new TreeMap<>(bean.values());
         values.keySet().removeAll(OF_THE_MOMENT);
         return values;
@@ -177,7 +178,7 @@ class StandaloneBeansTest {
     @Test
     void whatIsToldOfAConnectionIsTrue() throws IOException, JMException {
         Map<String, Object> values =
-                ShownBean.ask(ours, ShownBean::all).get(CONNECTION).values();
+                ObservedMBean.ask(ours, ObservedMBean::all).get(CONNECTION).values();
         assertThat(values).containsEntry("EphemeralNodes", List.of("/eph")).containsEntry("LastOperation", "GETD");
         assertThat(values.get("SessionId"))
                 .isEqualTo("0x" + Long.toHexString(ourClient.session().id()));
@@ -190,11 +191,11 @@ class StandaloneBeansTest {
             String name = "org.apache.ZooKeeperService:name0=StandaloneServer_port" + ours.port()
                     + ",name1=Connections,name2=127.0.0.1,name3=0x"
                     + Long.toHexString(victim.session().id());
-            ShownBean.ask(ours, server -> server.invoke(new ObjectName(name), "terminateSession", null, null));
+            ObservedMBean.ask(ours, server -> server.invoke(new ObjectName(name), "terminateSession", null, null));
             victim.awaitEnd();
             assertThat(ours.ask("dump")).doesNotContain("/victim");
             Eventually.eventually(Duration.ofSeconds(20), () -> {
-                boolean there = ShownBean.ask(ours, server -> server.isRegistered(new ObjectName(name)));
+                boolean there = ObservedMBean.ask(ours, server -> server.isRegistered(new ObjectName(name)));
                 assertThat(there).isFalse();
             });
         }

@@ -1,0 +1,35 @@
+package io.paddock.common;
+
+import java.security.Security;
+import java.util.Objects;
+
+/**
+ * Shortens the time for which the JVM caches DNS results. By default, Java caches an address for 30 s and a failed
+ * lookup for 10 s. If a server restarts at another address, as in a container, this process would try the old address
+ * for that long.
+ *
+ * <p>The setting affects the whole process, so libraries must not change it. Java reads it once, at the first lookup.
+ * Call {@link #shorten} before that lookup, and in particular before logging is set up.
+ */
+public final class DnsCacheTtl {
+
+    private static final String SECONDS = "1";
+
+    private DnsCacheTtl() {}
+
+    /** About a second from now on, unless the operator has said something else. */
+    public static void shorten() {
+        shorten("networkaddress.cache.ttl", null, "sun.net.inetaddr.ttl");
+        shorten("networkaddress.cache.negative.ttl", "10", "sun.net.inetaddr.negative.ttl");
+    }
+
+    /**
+     * @param shipped the value that Java comes with: another one is the operator's
+     * @param property what can be set with {@code -D}. Java looks there only if the setting itself has no value
+     */
+    private static void shorten(String setting, String shipped, String property) {
+        if (Objects.equals(Security.getProperty(setting), shipped)) {
+            Security.setProperty(setting, System.getProperty(property, SECONDS));
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.paddock.server.read;
+
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.TreeView;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Caches the encoded child names of large znodes that clients list repeatedly, as all watchers do after each change.
+ * Copying the names takes a tenth of the time of a walk over the children, and commits wait for that walk. A list is
+ * cached on the second request for it, so a queue that changes between any two requests causes no extra work.
+ *
+ * <p>The sorted groups of {@link ChildPages} share this cache and its limit.
+ *
+ * <p>For one tree, and for one thread at a time, which holds the tree lock.
+ */
+final class ChildListCache {
+
+    static final int CHILDREN_MIN = 64;
+    static final int LISTS_MAX = 1_024;
+
+    /** Shorter lists take a few milliseconds to encode. */
+    static final int CAPTURED_BYTES_MIN = 4 << 20;
+
+    private static final long ALL = Long.MIN_VALUE;
+
+    /**
+     * Distinguishes a znode's current children from every earlier child list under the same znode number. A new child
+     * is last in the list, and has a later czxid than every child listed before. Without a new child, the count can
+     * only fall.
+     */
+    private record Children(int count, long lastCzxid, int cversion) {}
+
+    /** @param czxid of a group, or {@link #ALL} for the list of all children */
+    private record Key(int parent, long czxid) {}
+
+    /** @param names null until the second request for the list */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Listing(Children children, byte[] names, ChildPages.Group group) {
+        int bytes() {
+            if (group != null) {
+                return Integer.BYTES * group.byName().length;
+            }
+            return names == null ? 0 : names.length;
+        }
+    }
+
+    private final TreeView tree;
+    private final long bytesMax;
+
+    /** The one that was used last stands last. */
+    private final Map<Key, Listing> byNode = new LinkedHashMap<>(16, 0.75f, true);
+
+    private long bytes;
+
+    /** @param bytesMax of all lists together; 0 to keep none */
+    ChildListCache(TreeView tree, long bytesMax) {
+        this.tree = tree;
+        this.bytesMax = bytesMax;
+    }
+
+    /** Returns true for a list that is too long for the cache and for the tree lock. */
+    boolean isCaptured(int node) {
+        return tree.childrenBytes(node) > Math.max(CAPTURED_BYTES_MIN, bytesMax);
+    }
+
+    /** As {@link #write(int, WireOutput)}, but passes a {@linkplain #isCaptured very long} list to {@code references}, unless that is null. */
+    void write(int node, WireOutput out, ResponseReferences references) {
+        if (references != null && isCaptured(node)) {
+            references.add(out.size(), tree.captureChildren(node));
+        } else {
+            write(node, out);
+        }
+    }
+
+    /** As {@link Tree#writeChildren}. */
+    void write(int node, WireOutput out) {
+        int count = tree.childCount(node);
+        if (count < CHILDREN_MIN || bytesMax == 0) {
+            tree.writeChildren(node, out);
+            return;
+        }
+        Children children = new Children(count, tree.czxid(tree.lastChild(node)), tree.cversion(node));
+        Key key = new Key(node, ALL);
+        Listing known = byNode.get(key);
+        boolean again = known != null && children.equals(known.children);
+        if (again && known.names != null) {
+            out.raw(known.names, 0, known.names.length);
+            return;
+        }
+        int from = out.size();
+        tree.writeChildren(node, out);
+        boolean keeps = again && out.size() - from <= bytesMax;
+        put(key, new Listing(children, keeps ? Arrays.copyOfRange(out.array(), from, out.size()) : null, null));
+    }
+
+    /** Returns null if the group is not cached. */
+    ChildPages.Group group(int parent, long czxid) {
+        Listing known = byNode.get(new Key(parent, czxid));
+        return known == null ? null : known.group;
+    }
+
+    void putGroup(int parent, long czxid, ChildPages.Group group) {
+        Listing listing = new Listing(null, null, group);
+        if (listing.bytes() <= bytesMax) {
+            put(new Key(parent, czxid), listing);
+        }
+    }
+
+    private void put(Key key, Listing listing) {
+        Listing former = byNode.put(key, listing);
+        bytes += listing.bytes() - (former == null ? 0 : former.bytes());
+        for (Iterator<Listing> oldest = byNode.values().iterator(); bytes > bytesMax || byNode.size() > LISTS_MAX; ) {
+            bytes -= oldest.next().bytes();
+            oldest.remove();
+        }
+    }
+
+    /** Of all that is kept. */
+    long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,86 @@
+package io.paddock.server.zab.learner;
+
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
+
+/**
+ * A learner's side of the move to the next epoch under the same leader ({@code NextEpoch}). Owned by the replica
+ * thread.
+ */
+public final class LearnerEpochRollover {
+
+    private enum Step {
+        PROMISING,
+        PROMISED,
+        WRITING,
+        WRITTEN
+    }
+
+    private final History history;
+    private final long link;
+    private final long epoch;
+    private Step step = Step.PROMISING;
+    private boolean begun;
+
+    /** @param ask LEADERINFO */
+    public LearnerEpochRollover(History history, long link, QuorumPacket ask, EnsembleEffects effects) {
+        this.history = history;
+        this.link = link;
+        this.epoch = Zxid.epoch(ask.zxid());
+        checkOffer(ask, history.acceptedEpoch());
+        history.persistEpochs(epoch, history.currentEpoch(), effects);
+    }
+
+    /** Throws a {@link ProtocolViolation} unless the packet offers an epoch that can follow the promised one. */
+    public static void checkOffer(QuorumPacket ask, long promised) {
+        long leap = Zxid.epoch(ask.zxid()) - promised;
+        if (ask.type() != PacketType.LEADER_INFO || leap <= 0 || leap > Learners.EPOCH_LEAP_MAX) {
+            throw ProtocolViolation.unexpected(ask, "for a server that has promised epoch " + promised);
+        }
+    }
+
+    public long epoch() {
+        return epoch;
+    }
+
+    /** Whether its leader has no more to say of it: what follows is about a later one. */
+    public boolean isSaid() {
+        return begun;
+    }
+
+    /** NEWLEADER and UPTODATE. */
+    public void onPacket(QuorumPacket packet, EnsembleEffects effects) {
+        if (packet.type() == PacketType.NEW_LEADER && step == Step.PROMISED && Zxid.epoch(packet.zxid()) == epoch) {
+            step = Step.WRITING;
+            history.persistEpochs(epoch, epoch, effects);
+        } else if (packet.type() == PacketType.UP_TO_DATE && step.compareTo(Step.WRITING) >= 0) {
+            begun = true;
+        } else {
+            throw ProtocolViolation.unexpected(packet, "during the rollover to epoch " + epoch);
+        }
+    }
+
+    public void onEpochsPersisted(EnsembleEffects effects) {
+        if (step == Step.PROMISING) {
+            step = Step.PROMISED;
+            byte[] current = new WireOutput(Integer.BYTES)
+                    .int32((int) history.currentEpoch())
+                    .toByteArray();
+            effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, history.end(), current));
+        } else if (step == Step.WRITING) {
+            step = Step.WRITTEN;
+            effects.send(link, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
+        }
+    }
+
+    /** Whether the leader says so, and it is on disk here. */
+    public boolean hasBegun() {
+        return begun && step == Step.WRITTEN;
+    }
+}

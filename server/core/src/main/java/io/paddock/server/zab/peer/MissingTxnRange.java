@@ -1,0 +1,33 @@
+package io.paddock.server.zab.peer;
+
+import io.paddock.server.zab.wire.Proposal;
+import java.util.List;
+
+/**
+ * The transactions that a learner is missing, when its history is a prefix of this server's history and ends before the
+ * transactions that are kept in memory. All of them are committed. Immutable.
+ *
+ * @param logged the older transactions, which this server has written to disk; at least one span, oldest first
+ * @param newer the remaining transactions, which follow the last span
+ */
+public record MissingTxnRange(List<Span> logged, List<Proposal> newer) {
+
+    /** Transactions of one epoch, both ends included. */
+    public record Span(long first, long last) {}
+
+    /** The zxid of the last transaction. */
+    public long end() {
+        return newer.isEmpty()
+                ? logged.get(logged.size() - 1).last()
+                : newer.get(newer.size() - 1).zxid();
+    }
+
+    /** How many transactions. */
+    public long count() {
+        long count = newer.size();
+        for (Span span : logged) {
+            count += span.last() - span.first() + 1;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,270 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.CreateMode;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.Auth;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.ConnectResponse;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetAllChildrenNumber;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.MultiResult;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.WatcherEvent;
+import io.paddock.common.protocol.WhoAmI;
+import io.paddock.server.admin.ServerView.SubtreeView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * An open console page, with its client session and its event stream. When either one closes, the other is closed too.
+ * Owned by the thread of the port.
+ */
+final class ConsoleSession implements TreeClient.Listener {
+
+    /** Children that are told of in one answer. */
+    private static final int ROWS_MAX = 500;
+
+    private final String token;
+    private final TreeClient tree;
+    private final EventStream stream;
+    private final Consumer<ConsoleSession> onEnd;
+    private final Credentials credentials;
+    private final LongSupplier nanos;
+    private long heardNanos;
+
+    /** Those from a certificate or a login. A digest identity has only its user name. */
+    private List<AuthId> identities;
+
+    /** {@code user:password} of the last digest login, for the requests to other servers; or null. It goes with this object. */
+    private byte[] password;
+
+    /** @param onEnd called once, when there is neither session nor page */
+    ConsoleSession(
+            String token,
+            InProcessConnector door,
+            Credentials credentials,
+            Executor port,
+            LongSupplier nanos,
+            Consumer<ConsoleSession> onEnd) {
+        this.token = token;
+        this.credentials = credentials;
+        this.identities = credentials.identities();
+        this.nanos = nanos;
+        this.heardNanos = nanos.getAsLong();
+        this.onEnd = onEnd;
+        this.stream = new EventStream(this::onPageGone);
+        this.tree = new TreeClient(door, credentials, port, this);
+    }
+
+    /** These requests count as activity, so that a long export in a hidden tab keeps its session. */
+    Requests requests() {
+        return request -> {
+            heard(nanos.getAsLong());
+            return tree.ask(request);
+        };
+    }
+
+    Credentials credentials() {
+        return credentials;
+    }
+
+    List<AuthId> identities() {
+        return identities;
+    }
+
+    byte[] password() {
+        return password;
+    }
+
+    String token() {
+        return token;
+    }
+
+    EventStream stream() {
+        return stream;
+    }
+
+    /** The page has asked for something. */
+    void heard(long nowNanos) {
+        heardNanos = nowNanos;
+    }
+
+    long heardNanos() {
+        return heardNanos;
+    }
+
+    boolean isLoggedIn() {
+        return !identities.isEmpty();
+    }
+
+    private List<String> who() {
+        return identities.stream().map(one -> one.scheme() + ":" + one.id()).toList();
+    }
+
+    void end(String reason) {
+        stream.tell("end", Map.of("reason", reason));
+        tree.close();
+        stream.end();
+    }
+
+    private void onPageGone() {
+        tree.close();
+        onEnd.accept(this);
+    }
+
+    @Override
+    public void onOpen(ConnectResponse session) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("token", token);
+        fields.put("session", "0x" + Long.toHexString(session.sessionId()));
+        fields.put("readOnly", session.readOnly());
+        fields.put("who", who());
+        stream.tell("open", fields);
+    }
+
+    @Override
+    public void onEvent(WatcherEvent event) {
+        stream.tell(
+                "change",
+                Map.of("type", event.type().name(), "path", event.path().toString()));
+    }
+
+    @Override
+    public void onEnd(String reason) {
+        stream.tell("end", Map.of("reason", reason));
+        stream.end();
+    }
+
+    /** Returns what the tree view shows of these children. */
+    CompletableFuture<Map<String, Object>> rows(Path parent, List<String> names) {
+        if (names.size() > ROWS_MAX) {
+            throw Refusal.tooLarge("A request is limited to " + ROWS_MAX + " rows.");
+        }
+        return Requests.all(names.stream()
+                        .map(name -> tree.ask(new Exists(parent.child(name), false))
+                                .handle((reply, gone) -> NodeFields.row(name, reply == null ? null : stat(reply))))
+                        .toList())
+                .thenApply(rows -> Map.of("rows", rows));
+    }
+
+    /** Returns all data of a znode, however long. */
+    CompletableFuture<byte[]> data(Path path) {
+        return tree.ask(new GetData(path, false))
+                .thenApply(reply -> Objects.requireNonNullElse(((ServerReply.DataReply) reply).data(), new byte[0]));
+    }
+
+    private static Stat stat(ServerReply reply) {
+        return ((ServerReply.StatReply) reply).stat();
+    }
+
+    /** A znode with all that it has, or why some of it is not shown. The page is told when it changes. */
+    CompletableFuture<Map<String, Object>> node(Path path) {
+        CompletableFuture<ServerReply> stat = tree.ask(new Exists(path, true));
+        CompletableFuture<ServerReply> data = tree.ask(new GetData(path, false));
+        CompletableFuture<ServerReply> acl = tree.ask(new GetAcl(path));
+        return acl.handle((last, refused) -> {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("path", path.toString());
+            fields.put("stat", NodeFields.stat(stat(stat.join())));
+            put(fields, "data", data, reply -> NodeFields.data(((ServerReply.DataReply) reply).data()));
+            put(fields, "acl", acl, reply -> NodeFields.acl(((ServerReply.AclReply) reply).acl()));
+            return fields;
+        });
+    }
+
+    private static void put(
+            Map<String, Object> fields,
+            String name,
+            CompletableFuture<ServerReply> answer,
+            Function<ServerReply, Object> show) {
+        try {
+            fields.put(name, show.apply(answer.join()));
+        } catch (CompletionException refused) {
+            fields.put(name, null);
+            fields.put(name + "Refusal", refused.getCause().getMessage());
+        }
+    }
+
+    CompletableFuture<Map<String, Object>> descendants(Path path) {
+        return tree.ask(new GetAllChildrenNumber(path))
+                .thenApply(reply -> Map.of("count", ((ServerReply.CountReply) reply).count()));
+    }
+
+    /** Keeps the subtrees that this session could find by browsing from the root, and counts the others. */
+    CompletableFuture<Map<String, Object>> readable(List<SubtreeView> subtrees) {
+        List<CompletableFuture<Map<String, Object>>> checked = subtrees.stream()
+                .map(subtree -> listFromRoot(Path.of(subtree.path()))
+                        .handle((reply, denied) -> denied == null ? subtree.fields() : null))
+                .toList();
+        return Requests.all(checked).thenApply(rows -> {
+            List<Map<String, Object>> shown =
+                    rows.stream().filter(Objects::nonNull).toList();
+            return Map.of("subtrees", shown, "hidden", rows.size() - shown.size());
+        });
+    }
+
+    /** Fails unless the session may read the znode and all its ancestors. A count needs the same permission as a list, and costs nothing. */
+    private CompletableFuture<ServerReply> listFromRoot(Path path) {
+        return path.isRoot()
+                ? tree.ask(new GetAllChildrenNumber(path))
+                : listFromRoot(path.parent()).thenCompose(allowed -> tree.ask(new GetAllChildrenNumber(path)));
+    }
+
+    /** Gives the session an identity, as any client does. Returns its identities. */
+    CompletableFuture<List<String>> logIn(String scheme, byte[] credential) {
+        return tree.ask(new Auth(0, scheme, credential))
+                .thenCompose(accepted -> tree.ask(new WhoAmI()))
+                .thenApply(reply -> {
+                    identities = ((ServerReply.WhoAmIReply) reply)
+                            .identities().stream()
+                                    .filter(identity -> !identity.scheme().equals("ip"))
+                                    .map(identity -> new AuthId(identity.scheme(), identity.user()))
+                                    .toList();
+                    password = scheme.equals("digest") ? credential : password;
+                    return who();
+                });
+    }
+
+    CompletableFuture<Map<String, Object>> create(Path path, byte[] data, List<Acl> acl, CreateMode mode) {
+        return tree.ask(new Create(mode.operation(), path, data, acl, mode))
+                .thenApply(reply ->
+                        Map.of("path", ((ServerReply.Create2Reply) reply).path().toString()));
+    }
+
+    /** Sends a request whose response is the new stat. */
+    CompletableFuture<Map<String, Object>> update(ClientRequest request) {
+        return tree.ask(request).thenApply(reply -> Map.of("stat", NodeFields.stat(stat(reply))));
+    }
+
+    /** Deletes all of them in this order, or none. */
+    CompletableFuture<Map<String, Object>> delete(List<Path> paths) {
+        List<ClientRequest> deletions = new ArrayList<>();
+        paths.forEach(path -> deletions.add(new Delete(path, -1)));
+        return tree.ask(new Multi(deletions)).thenApply(reply -> {
+            for (MultiResult result : ((ServerReply.MultiReply) reply).results()) {
+                if (result.err() != 0) {
+                    throw Refusal.of(ErrorCode.of(ErrorCode.reported(result.err())));
+                }
+            }
+            return Map.of("deleted", paths.size());
+        });
+    }
+}

@@ -1,0 +1,33 @@
+package io.paddock.server.admin.history;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+
+/**
+ * Pauses a search after each chunk of a file, for as long as the chunk took. The search then uses at most half of a
+ * core and half of the disk's time, and slows down when clients need either. Owned by the searching thread.
+ */
+final class SearchThrottle implements LongConsumer {
+
+    /** After a pause of the process, the search need not rest for as long again. */
+    private static final long REST_NANOS_MAX = 100_000_000;
+
+    private final Future<?> result;
+    private long resumedNanos = System.nanoTime();
+
+    /** The search ends when the result is cancelled. */
+    SearchThrottle(Future<?> result) {
+        this.result = result;
+    }
+
+    @Override
+    public void accept(long bytes) {
+        if (result.isDone()) {
+            throw new CancellationException();
+        }
+        LockSupport.parkNanos(Math.min(REST_NANOS_MAX, System.nanoTime() - resumedNanos));
+        resumedNanos = System.nanoTime();
+    }
+}

@@ -1,0 +1,86 @@
+package io.paddock.server.admin.http;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A response whose body is a string.
+ *
+ * @param contentType null to omit the header; browsers then render the list of commands as HTML, as they do with
+ *     ZooKeeper
+ * @param headers additional headers
+ */
+record TextResponse(HttpResponseStatus status, String contentType, String body, Map<String, String> headers)
+        implements AdminHttpResponse {
+
+    static final String JSON = "application/json";
+
+    private static final String ALLOWED = "GET, HEAD, POST, OPTIONS";
+
+    private static TextResponse json(HttpResponseStatus status, Map<String, ?> fields) {
+        return new TextResponse(status, JSON, JsonText.of(fields), Map.of());
+    }
+
+    /** @param told by the command; an {@code error} among it is one that the asker made */
+    static TextResponse success(Command command, Map<String, ?> told) {
+        return json(HttpResponseStatus.OK, fields(command, told));
+    }
+
+    /** Of {@link #success}. */
+    static Map<String, Object> fields(Command command, Map<String, ?> told) {
+        Map<String, Object> fields = new LinkedHashMap<>(told);
+        fields.put("command", command.text());
+        fields.putIfAbsent("error", null);
+        return fields;
+    }
+
+    /** @param name by which the command was asked */
+    static TextResponse failure(HttpResponseStatus status, String name, String error) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("command", name);
+        fields.put("error", error);
+        return json(status, fields);
+    }
+
+    static TextResponse page(String html) {
+        return new TextResponse(HttpResponseStatus.OK, null, html, Map.of());
+    }
+
+    /** For requests that reach no command. */
+    static TextResponse sentence(HttpResponseStatus status, String text) {
+        return new TextResponse(status, "text/plain; charset=utf-8", text + "\n", Map.of());
+    }
+
+    TextResponse with(Map<String, String> more) {
+        return new TextResponse(status, contentType, body, more);
+    }
+
+    @Override
+    public ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless) {
+        Map<String, String> all = new LinkedHashMap<>(headers);
+        if (contentType != null) {
+            all.put("content-type", contentType);
+            all.put("x-content-type-options", "nosniff");
+        }
+        if (contentType == null || status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
+            all.put("allow", ALLOWED);
+        }
+        return new BytesResponse(status, all, body.getBytes(StandardCharsets.UTF_8)).send(context, keepAlive, bodiless);
+    }
+
+    /** Sends it to somebody with whom this cannot go on. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The connection ends, whatever becomes of the answer.
+    void sendLast(ChannelHandlerContext context) {
+        send(context, false, false);
+    }
+
+    @Override
+    public Text text() {
+        return new Text(status.code(), body, Collections.emptyIterator(), () -> {});
+    }
+}

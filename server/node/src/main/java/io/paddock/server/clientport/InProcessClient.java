@@ -1,0 +1,188 @@
+package io.paddock.server.clientport;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.SaslStepResult;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * An in-process client connection without a socket, on behalf of a user of another port. It has the same limits,
+ * permissions, ordering and metrics as any client from that user's address. Its session stays alive without pings for
+ * as long as this connection is open.
+ *
+ * <p>Owned by its event loop, except for {@link #send}.
+ */
+public final class InProcessClient implements AddressedClientLink {
+
+    private static final int OUTPUT_BYTES_KEPT = 1 << 16;
+
+    private final LoopServices loop;
+    private final ClientAuthenticator desk;
+    private final InetSocketAddress peer;
+    private final int frameBytesMax;
+    private final Consumer<byte[]> onFrame;
+    private final Consumer<String> onEnd;
+    /** Came while no frames were wanted. */
+    private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
+
+    private final WireOutput output = new WireOutput();
+    private boolean wanted = true;
+    private boolean ended;
+    private SessionShard shard;
+    private Connection connection;
+
+    InProcessClient(
+            LoopServices loop,
+            ClientAuthenticator desk,
+            InetSocketAddress peer,
+            int frameBytesMax,
+            Consumer<byte[]> onFrame,
+            Consumer<String> onEnd) {
+        this.loop = loop;
+        this.desk = desk;
+        this.peer = peer;
+        this.frameBytesMax = frameBytesMax;
+        this.onFrame = onFrame;
+        this.onEnd = onEnd;
+    }
+
+    void enter(List<AuthId> verified) {
+        String refusal = loop.limits().enter(peer.getAddress());
+        if (refusal != null) {
+            loop.onConnectionRefused();
+            ended = true;
+            onEnd.accept(refusal);
+            return;
+        }
+        shard = loop.shard();
+        if (shard == null) {
+            end("This server is not serving clients");
+            return;
+        }
+        AuthId address = new AuthId("ip", AddressedClientLink.ipOf(peer));
+        connection = shard.accept(
+                this, Stream.concat(Stream.of(address), verified.stream()).toList());
+    }
+
+    /** The client sends a frame, given without its length. Any thread. */
+    public void send(byte[] frame) {
+        loop.execute(() -> {
+            waiting.add(frame);
+            takeWaiting();
+        });
+    }
+
+    private void takeWaiting() {
+        while (wanted && !ended && !waiting.isEmpty()) {
+            take(waiting.remove());
+        }
+    }
+
+    private void take(byte[] frame) {
+        loop.meter().bytesReceived(Integer.BYTES + frame.length);
+        String problem = frame.length > frameBytesMax
+                ? "A request of " + frame.length + " bytes is longer than jute.maxbuffer (" + frameBytesMax + ") allows"
+                : shard.onFrame(connection, frame, 0, frame.length);
+        if (problem == null) {
+            loop.endBurstLater();
+        } else {
+            shard.onClosed(connection);
+            end(problem);
+        }
+    }
+
+    private void end(String reason) {
+        if (!ended) {
+            ended = true;
+            waiting.clear();
+            loop.limits().leave(peer.getAddress());
+            onEnd.accept(reason);
+        }
+    }
+
+    @Override
+    public InetSocketAddress peer() {
+        return peer;
+    }
+
+    @Override
+    public void send(byte[] bytes, int from, int length) {
+        output.raw(bytes, from, length);
+    }
+
+    @Override
+    public void flush() {
+        WireInput frames = new WireInput(output.toByteArray());
+        output.clear();
+        if (output.array().length > OUTPUT_BYTES_KEPT) {
+            output.release();
+        }
+        while (frames.remaining() > 0) {
+            onFrame.accept(frames.buffer());
+        }
+    }
+
+    /** The receiver takes everything at once. */
+    @Override
+    public boolean isWritable() {
+        return true;
+    }
+
+    /** So it is heard whenever sessions are reported. */
+    @Override
+    public boolean madeProgress() {
+        return true;
+    }
+
+    @Override
+    public long queuedBytes() {
+        return 0;
+    }
+
+    /** Never called: this link has no read quota. */
+    @Override
+    public void readLater() {}
+
+    @Override
+    public void abort(String reason) {
+        end(reason);
+    }
+
+    @Override
+    public SaslStepResult login(byte[] token, List<AuthId> identities) {
+        return new SaslStepResult(ErrorCode.AUTH_FAILED, null, identities);
+    }
+
+    @Override
+    public boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
+        return desk.tryAskProvider(
+                scheme,
+                credentials,
+                peer,
+                List::of,
+                identities,
+                loop,
+                verdict -> shard.onProviderResult(connection, verdict));
+    }
+
+    @Override
+    public void close() {
+        end("The session has ended");
+    }
+
+    @Override
+    public void wantFrames(boolean now) {
+        wanted = now;
+        if (now && !waiting.isEmpty()) {
+            loop.execute(this::takeWaiting); // Not now: the shard is in the middle of something.
+        }
+    }
+}

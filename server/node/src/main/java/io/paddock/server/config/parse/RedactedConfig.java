@@ -1,0 +1,48 @@
+package io.paddock.server.config.parse;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Redacts a configuration file for operators. It hides the values of secret keys, even in lines that are commented out.
+ */
+public final class RedactedConfig {
+
+    private static final String COMMENT_SIGNS = "(?m)^[ \t\f]*[#!][#! \t\f]*";
+
+    private RedactedConfig() {}
+
+    /**
+     * The text with {@value Setting#HIDDEN} in place of each secret.
+     *
+     * @param text of a properties file
+     */
+    public static String of(String text) {
+        List<Setting> secrets = new ArrayList<>(secretsOf(text));
+        secrets.addAll(secretsOf(text.replaceAll(COMMENT_SIGNS, "")));
+        if (secrets.isEmpty()) {
+            return text;
+        }
+        String[] lines = text.split("\r\n|\r|\n", -1);
+        secrets.forEach(secret -> hide(lines, secret));
+        return String.join("\n", lines);
+    }
+
+    private static List<Setting> secretsOf(String text) {
+        return PropertyLines.parse(text, "", new ArrayList<>()).stream()
+                .filter(entry -> Setting.isSecret(entry.key()))
+                .toList();
+    }
+
+    /** The lines of an entry, of which all but the last end with a backslash. */
+    private static void hide(String[] lines, Setting secret) {
+        int line = secret.line() - 1;
+        boolean continued = lines[line].stripTrailing().endsWith("\\");
+        String sign = lines[line].matches(COMMENT_SIGNS + ".*") ? "#" : "";
+        lines[line] = sign + secret.key() + "=" + Setting.HIDDEN;
+        while (continued && ++line < lines.length) {
+            continued = lines[line].stripTrailing().endsWith("\\");
+            lines[line] = "";
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.paddock.server.runtime.monitoring;
+
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.access.Decision;
+import io.paddock.server.admin.http.DataAccess;
+import io.paddock.server.admin.http.Sender;
+import io.paddock.server.auth.CertificateAuthenticator;
+import io.paddock.server.clientport.ClientTls;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.policy.Action;
+import io.paddock.server.runtime.clients.ClientService;
+import io.paddock.server.runtime.history.Database;
+import io.paddock.server.runtime.member.Restoration;
+import io.paddock.server.runtime.member.ServerParts;
+import io.paddock.server.runtime.settings.Access;
+import io.paddock.server.runtime.settings.ServerPolicy;
+import io.paddock.server.session.pipeline.Authenticator;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Gives the AdminServer access to all of the server's data, on behalf of authorized users. It treats the sender of an
+ * HTTP request as the client ports would. Any thread.
+ */
+final class ServerDataAccess implements DataAccess {
+
+    private static final String IP = "ip";
+
+    /** The identities are empty unless the sender is allowed. */
+    private record Result(AccessResult judgement, List<AuthId> identities) {}
+
+    private final ServerConfig config;
+    private final ClientService clients;
+    private final CertificateAuthenticator login;
+    /** Null if TLS is not configured for clients. */
+    private final ClientTls tls;
+    /** The plaintext port accepts TLS too. */
+    private final boolean unified;
+
+    private final Access access;
+    private final ServerState state;
+    private final Database database;
+    private final Restoration restoration;
+
+    ServerDataAccess(ServerParts server, Access access, ServerState state, Restoration restoration) {
+        this.config = server.config();
+        this.clients = server.clients();
+        this.login = server.tls().login();
+        this.tls = server.tls().secureClientPort();
+        this.unified = server.tls().clientPort() != null;
+        this.access = access;
+        this.state = state;
+        this.database = server.database();
+        this.restoration = restoration;
+    }
+
+    /** The result is null if the provider cannot decide now. A sender that lacks a required certificate never reaches a provider. */
+    @Override
+    public CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender) {
+        if (!access.providers().has(scheme)) {
+            return CompletableFuture.completedFuture(sender);
+        }
+        boolean certified = hasClientCertificate(sender, addressOf(sender));
+        if (!certified && needsCertificate(sender)) {
+            return CompletableFuture.completedFuture(sender);
+        }
+        List<X509Certificate> chain = certified ? sender.certificates() : List.of();
+        return access.providers()
+                .authenticate(scheme, credential, sender.address().getAddress(), chain, List.of())
+                .thenApply(decision -> decision.outcome() == Decision.Outcome.CLOSED
+                        ? null
+                        : sender.withProvided(decision.identities()));
+    }
+
+    @Override
+    public AccessResult admit(String scheme, byte[] credential, Sender sender) {
+        return identify(scheme, credential, sender).judgement();
+    }
+
+    /** A certificate identifies a client only at a TLS port that the client can reach, and that asks for certificates and trusts this one. */
+    @Override
+    public List<AuthId> certificateIdentities(Sender sender) {
+        boolean counts = tls != null
+                && config.tls().clients().clientCertificate() != TlsSettings.ClientCertificate.NONE
+                && (reaches(sender, clients.secureAddress()) || (unified && reaches(sender, clients.address())))
+                && hasClientCertificate(sender, addressOf(sender));
+        return counts ? login.with(List.of(), sender.certificates().get(0)) : List.of();
+    }
+
+    @Override
+    public AccessResult judge(String scheme, byte[] credential, Sender sender) {
+        Result admitted = identify(scheme, credential, sender);
+        if (admitted.judgement() != AccessResult.ALLOWED) {
+            return admitted.judgement();
+        }
+        return state.policy().admits(sender.address())
+                ? judgeByRoot(access, state, admitted.identities())
+                : AccessResult.NOT_GRANTED;
+    }
+
+    /**
+     * Requires all permissions on the root. The root of an empty tree is open, but the server may still have the ensemble's session journal.
+     * So without the ensemble's tree, only a caller that passes every ACL is allowed. Waits for the replica.
+     */
+    static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> who) {
+        List<Acl> root = state.replica(replica ->
+                replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
+        if (root == null) {
+            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, who)
+                    ? judgeByPolicy(state, who)
+                    : AccessResult.ACL_UNKNOWN;
+        }
+        for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
+            if (!access.rules().allows(root, permission, who)) {
+                return AccessResult.NOT_AUTHORIZED;
+            }
+        }
+        return judgeByPolicy(state, who);
+    }
+
+    private static AccessResult judgeByPolicy(ServerState state, List<AuthId> who) {
+        return state.policy().allows(Action.OPERATE, who) ? AccessResult.ALLOWED : AccessResult.NOT_GRANTED;
+    }
+
+    /** The address always counts, as it does for the same four-letter command. */
+    @Override
+    public AccessResult judgeListing(String scheme, byte[] credential, Sender sender) {
+
+        List<AuthId> who = new ArrayList<>(ServerPolicy.identitiesOf(sender.address()));
+        identify(scheme, credential, sender).identities().stream()
+                .filter(identity -> !identity.scheme().equals(IP))
+                .forEach(who::add);
+        return state.policy().admits(sender.address()) && state.policy().allows(Action.LIST_PATHS, who)
+                ? AccessResult.ALLOWED
+                : AccessResult.NOT_GRANTED;
+    }
+
+    @Override
+    public CompletableFuture<WrittenSnapshot> takeSnapshot() {
+        return database.snapshotThread().take();
+    }
+
+    @Override
+    public String whyNoRestore() {
+        return restoration.refusal();
+    }
+
+    @Override
+    public java.nio.file.Path newUpload() throws IOException {
+        return database.newUpload();
+    }
+
+    @Override
+    public CompletableFuture<Long> restore(java.nio.file.Path snapshot) {
+        return restoration.restore(snapshot);
+    }
+
+    private static String addressOf(Sender sender) {
+        return sender.address().getAddress().getHostAddress().split("%", -1)[0];
+    }
+
+    /** @param scheme null if the sender gave no credentials */
+    private Result identify(String scheme, byte[] credential, Sender sender) {
+        String address = addressOf(sender);
+        // As in ZooKeeper, ip ACLs apply to a request only if it names that scheme.
+        List<AuthId> who = IP.equals(scheme) ? List.of(new AuthId(IP, address)) : List.of();
+        if (hasClientCertificate(sender, address)) {
+            who = login.with(who, sender.certificates().get(0));
+        } else if (needsCertificate(sender)) {
+            return new Result(AccessResult.CERTIFICATE_REQUIRED, List.of());
+        }
+        if (scheme != null && sender.provided() != null) {
+            if (sender.provided().isEmpty()) {
+                return new Result(AccessResult.NOT_AUTHENTICATED, List.of());
+            }
+            who = Stream.concat(who.stream(), sender.provided().stream()).toList();
+        } else if (scheme != null) {
+            Authenticator.Verdict verdict = access.authenticator().authenticate(scheme, credential, who);
+            if (!verdict.accepted() || verdict.identities().isEmpty()) {
+                return new Result(AccessResult.NOT_AUTHENTICATED, List.of());
+            }
+            who = verdict.identities();
+        }
+        return satisfiesEnforcement(who)
+                ? new Result(AccessResult.ALLOWED, who)
+                : new Result(AccessResult.SCHEME_REQUIRED, List.of());
+    }
+
+    private boolean satisfiesEnforcement(List<AuthId> who) {
+        List<String> required = config.access().requiredSchemes();
+        return required.isEmpty()
+                || required.contains(IP)
+                || who.stream().map(AuthId::scheme).anyMatch(required::contains);
+    }
+
+    /** The AdminServer's handshake uses the quorum trust store, which may trust other CAs than the client port does. */
+    private boolean hasClientCertificate(Sender sender, String address) {
+        if (sender.certificates().isEmpty()) {
+            return false;
+        } else if (tls == null) {
+            return true;
+        }
+        String supplier = config.tls().clients().supplierClass();
+        return supplier == null
+                ? tls.tls().trustsClient(sender.certificates().toArray(X509Certificate[]::new), address)
+                : supplier.equals(config.admin().tls().supplierClass()); // A supplied context hides its trust manager.
+    }
+
+    /** Uses the ports that are open now, because a reconfiguration can change them. */
+    private boolean needsCertificate(Sender sender) {
+        InetSocketAddress plain = clients.address();
+        // While a port is being opened or moved, the stricter answer applies.
+        boolean hasTlsPort = tls != null && (plain == null || clients.secureAddress() != null);
+        return hasTlsPort
+                && !reaches(sender, plain)
+                && config.tls().clients().clientCertificate() == TlsSettings.ClientCertificate.NEED;
+    }
+
+    /** The port is null if it is not open. */
+    private static boolean reaches(Sender sender, InetSocketAddress port) {
+        return port != null
+                && (port.getAddress().isAnyLocalAddress()
+                        || sender.address().getAddress().isLoopbackAddress()
+                        || (!port.getAddress().isLoopbackAddress()
+                                && port.getAddress().equals(sender.serverAddress())));
+    }
+}

@@ -1,0 +1,70 @@
+package io.paddock.server.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.wire.WireInput;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** The idle timeout and the tokens of open console pages. */
+class ConsoleSessionsTest {
+
+    private static final Credentials CLIENT =
+            new Credentials(new InetSocketAddress(InetAddress.getLoopbackAddress(), 5000), null, List.of());
+
+    private long nowNanos;
+    private final EmbeddedChannel browser = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+    private final List<byte[]> sent = new ArrayList<>();
+    private final ConsoleSessions visits =
+            new ConsoleSessions((from, identities, visitor) -> sent::add, () -> nowNanos);
+
+    private void pass(int minutes) {
+        nowNanos += TimeUnit.MINUTES.toNanos(minutes);
+        browser.advanceTimeBy(minutes, TimeUnit.MINUTES);
+        browser.runScheduledPendingTasks();
+    }
+
+    @Test
+    void aPageThatAsksNothingLosesItsSessionAndItsConnectionAfterFiveMinutes() {
+        browser.freezeTime();
+        ConsoleSession visit = visits.begin(CLIENT, browser.eventLoop());
+        ChannelFuture end = visit.stream().send(browser.pipeline().firstContext(), true, false);
+        pass(4);
+        assertThat(visits.of(visit.token())).as("it asks").isSameAs(visit);
+        pass(4);
+        assertThat(browser.isActive()).isTrue();
+        pass(2);
+        assertThat(browser.isActive()).isFalse();
+        assertThat(end.isSuccess()).isTrue();
+        assertThat(visits.of(visit.token())).isNull();
+        RequestHeader last = RequestHeader.read(new WireInput(sent.get(sent.size() - 1)));
+        assertThat(last.op()).isEqualTo(OpCode.CLOSE_SESSION);
+    }
+
+    @Test
+    void aTokenIsNobodyElses() {
+        ConsoleSession one = visits.begin(CLIENT, browser.eventLoop());
+        ConsoleSession other = visits.begin(CLIENT, browser.eventLoop());
+        assertThat(one.token()).hasSize(22).isNotEqualTo(other.token());
+        assertThat(visits.of(null)).isNull();
+        assertThat(visits.of("none")).isNull();
+    }
+
+    @Test
+    void pagesAreBounded() {
+        for (int i = 0; i < 32; i++) {
+            visits.begin(CLIENT, browser.eventLoop());
+        }
+        assertThatThrownBy(() -> visits.begin(CLIENT, browser.eventLoop())).isInstanceOf(Refusal.class);
+    }
+}

@@ -1,0 +1,93 @@
+package io.paddock.tests.server.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.testsupport.Installation;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * How many seconds Java caches successful and failed DNS lookups. With a shorter time, a server's new address is found
+ * sooner.
+ */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+class DnsCacheTimeTest {
+
+    private static final String SERVER = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+    private static final String SHELL = "org.apache.zookeeper.ZooKeeperMain";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest(name = "{0} {1}: {2}")
+    @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
+            server  | -                                                             | 1 1
+            shell   | -                                                             | 1 1
+            server  | -Dsun.net.inetaddr.ttl=7 -Dsun.net.inetaddr.negative.ttl=8    | 7 8
+            server  | -Djava.security.properties=OWN                                | -1 5
+            library | -                                                             | 30 10
+            """)
+    void programsForgetNamesSoonUnlessTheOperatorSaysOtherwiseAndLibrariesChangeNothing(
+            String who, String flags, String seconds) throws Exception {
+        Path own = Files.writeString(
+                directory.resolve("own"), "networkaddress.cache.ttl=-1\nnetworkaddress.cache.negative.ttl=5\n");
+        List<String> options = flags == null
+                ? List.of()
+                : List.of(flags.replace("OWN", own.toString()).split(" "));
+        List<String> arguments = switch (who) {
+            case "server" -> List.of(SERVER);
+            case "shell" -> List.of(SHELL, "--help");
+            default -> List.of();
+        };
+        assertThat(run(options, arguments)).contains(DnsCachePolicyProgram.TITLE + seconds);
+    }
+
+    private List<String> run(List<String> options, List<String> arguments)
+            throws IOException, InterruptedException, URISyntaxException {
+        // A log that names the machine looks a name up before the program begins.
+        Path log = Files.writeString(directory.resolve("logback.xml"), """
+                <configuration>
+                  <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+                    <encoder><pattern>${HOSTNAME} %m%n</pattern></encoder>
+                  </appender>
+                  <root level="INFO"><appender-ref ref="CONSOLE"/></root>
+                </configuration>
+                """);
+        Path classes = Path.of(DnsCachePolicyProgram.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx96m",
+                "-Dlogback.configurationFile=" + log,
+                "--add-exports=java.base/sun.net=ALL-UNNAMED"));
+        command.addAll(options);
+        command.addAll(List.of(
+                "-cp",
+                classes + ":" + Installation.paddock().classPathArgument(),
+                DnsCachePolicyProgram.class.getName()));
+        command.addAll(arguments);
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try {
+            process.getOutputStream().close(); // Nobody types anything.
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

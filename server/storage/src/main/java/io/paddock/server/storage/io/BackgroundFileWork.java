@@ -1,0 +1,93 @@
+package io.paddock.server.storage.io;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Runs disk work in the background on the part of a large file that a thread has already passed, so that little work
+ * remains at the end. One step runs at a time, on a {@code paddock-disk} thread that exits after the step. A small file
+ * needs no step. No step runs after a failed step, because a second fsync could report success for lost data (hazard
+ * H41).
+ *
+ * <p>Owned by the thread that reads or writes the file.
+ */
+public final class BackgroundFileWork implements AutoCloseable {
+
+    static final int STRIDE_BYTES = 4 << 20;
+
+    /** The work for one range of the file. */
+    @FunctionalInterface
+    public interface Step {
+        void run(long from, long to) throws IOException;
+    }
+
+    private final Step step;
+    private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+
+    /** The range of the last step that was begun. */
+    private long from;
+
+    private long to;
+
+    public BackgroundFileWork(Step step) {
+        this.step = step;
+    }
+
+    /** All before this position may be worked on. Never waits. */
+    public void reached(long position) {
+        if (position - to >= STRIDE_BYTES && isIdle()) {
+            long start = to;
+            from = start;
+            to = position;
+            running = CompletableFuture.runAsync(() -> run(start, position), BackgroundFileWork::inBackground);
+        }
+    }
+
+    /** How far steps have ended well. */
+    public long done() {
+        return isIdle() ? to : from;
+    }
+
+    /** Waits for the step that runs, and answers how far all is done. Throws what any step has thrown. */
+    public long await() throws IOException {
+        try {
+            running.join();
+            return to;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            } else if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof Error failure) {
+                throw failure;
+            }
+            throw e;
+        }
+    }
+
+    /** Waits for the step that runs, whatever becomes of it. */
+    @Override
+    public void close() {
+        running.exceptionally(failure -> null).join();
+    }
+
+    private boolean isIdle() {
+        return running.isDone() && !running.isCompletedExceptionally();
+    }
+
+    private void run(long start, long end) {
+        try {
+            step.run(start, end);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static void inBackground(Runnable work) {
+        Thread thread = new Thread(work, "paddock-disk");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}

@@ -1,0 +1,113 @@
+package io.paddock.server.storage.log;
+
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.FileName;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.Adler32;
+import java.util.zip.CRC32;
+
+/**
+ * What the file {@code paddock.forced} says about a log: how much of it is known to be durable.
+ *
+ * <p>The file has five int64: the zxid in the log's name, the durable bytes, the checksum and the time of the log's first record, and the CRC-32 of
+ * these four. The first record identifies the log, because ZooKeeper may have created another log of that name.
+ *
+ * @param bytes how much of the log has been fsynced, at least
+ * @param perBatch whether the mark was written after each batch, so that any later bytes were recent when the server stopped
+ */
+public record FsyncMark(long bytes, boolean perBatch) {
+
+    public static final String NAME = "paddock.forced";
+
+    static final FsyncMark NONE = new FsyncMark(0, false);
+    static final int BYTES = 5 * Long.BYTES;
+
+    /** Release 1.0.0 wrote the zxid, the bytes, and a CRC-32 of both and of the start of the log, every 32 MB. */
+    private static final int OLD_BYTES = 3 * Long.BYTES;
+
+    private static final int OLD_START_BYTES = 512;
+
+    /** Identifies a log. One matching field is enough, so that corruption of the other is still detected. */
+    record FirstRecord(long checksum, long timeMs) {
+
+        static final FirstRecord ABSENT = new FirstRecord(0, 0);
+
+        static FirstRecord of(Disk disk, Path log) throws IOException {
+            int timeAt = LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET + Long.BYTES;
+            ByteBuffer start = disk.tryRead(log, LogFormat.HEADER_BYTES, timeAt + Long.BYTES);
+            return start == null ? ABSENT : new FirstRecord(start.getLong(0), start.getLong(timeAt));
+        }
+
+        static FirstRecord of(byte[] payload, int length) {
+            Adler32 adler = new Adler32();
+            adler.update(payload, 0, length);
+            ByteBuffer header = ByteBuffer.wrap(Arrays.copyOf(payload, LogFormat.TXN_HEADER_BYTES));
+            return new FirstRecord(adler.getValue(), header.getLong(LogFormat.ZXID_OFFSET + Long.BYTES));
+        }
+
+        boolean matches(FirstRecord other) {
+            return checksum == other.checksum || timeMs == other.timeMs || other.equals(ABSENT);
+        }
+    }
+
+    /** Returns {@link #NONE} if the file is missing, torn, or describes another log. */
+    static FsyncMark read(Disk disk, Path log) {
+        long zxid = zxidOf(log);
+        try {
+            ByteBuffer found = disk.tryRead(log.resolveSibling(NAME), 0, BYTES);
+            if (found == null) {
+                return readOld(disk, log, zxid);
+            }
+            long bytes = found.getLong(8);
+            FirstRecord first = new FirstRecord(found.getLong(16), found.getLong(24));
+            boolean applies = found.flip().equals(encode(zxid, bytes, first))
+                    && (first.matches(FirstRecord.of(disk, log)) || (bytes == 0 && !startsWithRecord(disk, log)));
+            return applies ? new FsyncMark(bytes, true) : NONE;
+        } catch (IOException unreadable) {
+            return NONE;
+        }
+    }
+
+    /** Before the first fsync, a power failure can leave anything in place of the first record. */
+    private static boolean startsWithRecord(Disk disk, Path log) throws IOException {
+        try (LogFileReader reader = new LogFileReader(
+                disk.read(log), LogFile.in(log.toAbsolutePath().getParent(), zxidOf(log)), Long.MAX_VALUE)) {
+            return reader.next();
+        }
+    }
+
+    private static FsyncMark readOld(Disk disk, Path log, long zxid) throws IOException {
+        ByteBuffer found = disk.tryRead(log.resolveSibling(NAME), 0, OLD_BYTES);
+        ByteBuffer start = found == null || found.getLong(0) != zxid ? null : disk.tryRead(log, 0, OLD_START_BYTES);
+        if (start == null) {
+            return NONE;
+        }
+        CRC32 crc = new CRC32();
+        crc.update(found.slice(0, 16));
+        crc.update(start.flip());
+        return crc.getValue() == found.getLong(16) ? new FsyncMark(found.getLong(8), false) : NONE;
+    }
+
+    /** Durably removes the mark of a log directory. */
+    public static void remove(Disk disk, Path directory) throws IOException {
+        if (disk.exists(directory.resolve(NAME))) {
+            disk.delete(directory.resolve(NAME));
+            disk.forceDirectory(directory);
+        }
+    }
+
+    static ByteBuffer encode(long zxid, long bytes, FirstRecord first) {
+        ByteBuffer encoded = ByteBuffer.allocate(BYTES);
+        encoded.putLong(zxid).putLong(bytes).putLong(first.checksum).putLong(first.timeMs);
+        CRC32 crc = new CRC32();
+        crc.update(encoded.array(), 0, encoded.position());
+        return encoded.putLong(crc.getValue()).flip();
+    }
+
+    static long zxidOf(Path log) {
+        return FileName.of(log.getFileName().toString()).zxid();
+    }
+}

@@ -1,0 +1,101 @@
+package io.paddock.server.storage.recovery;
+
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.snapshot.Compression;
+import io.paddock.server.storage.snapshot.DamagedSnapshot;
+import io.paddock.server.storage.snapshot.LostAcls;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.tree.UnknownAcl;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * Reads and installs a snapshot that an operator supplies to a running server. No log accompanies the snapshot, and its
+ * file name is ignored.
+ */
+public final class SuppliedSnapshot {
+
+    /** Begins the names of folders with what was there before. */
+    private static final String KEPT = "before-restore-";
+
+    private SuppliedSnapshot() {}
+
+    /**
+     * Reads it, packed or not, into a tree that ends with the transaction that it names last.
+     *
+     * @throws IOException if it is none, or not whole; the message says what is wrong with it
+     */
+    public static Tree read(Disk disk, Path file, RecoveryOptions options) throws IOException {
+        SnapshotFile given = new SnapshotFile(file, Long.MAX_VALUE, compressionOf(disk, file));
+        SnapshotReader.Content content = SnapshotReader.read(
+                disk,
+                given,
+                options.hashSeed(),
+                options.recordBytesMax(),
+                options.trustMissingAcls() ? LostAcls.BORNE : LostAcls.REFUSED);
+        if (content.lastProcessedZxid() < 0) {
+            throw new DamagedSnapshot("it does not record its last zxid: it was written by a server before 3.9, or with"
+                    + " serializeLastProcessedZxid.enabled=false");
+        }
+        Tree tree = content.tree();
+        tree.lastZxid(content.lastProcessedZxid());
+        try {
+            tree.restored();
+        } catch (IllegalArgumentException e) {
+            throw new DamagedSnapshot("its znodes do not form a valid tree: " + e.getMessage());
+        }
+        io.paddock.common.Path withoutAcl = UnknownAcl.findUser(tree);
+        if (withoutAcl != null && !options.trustMissingAcls()) {
+            throw new DamagedSnapshot("it lacks the ACL of " + withoutAcl
+                    + "; that ACL was set while the snapshot was written, or was lost earlier. A server"
+                    + " started with -Dpaddock.trustMissingAcls=true accepts the snapshot");
+        }
+        Recovery.removeDeadEphemerals(tree);
+        return tree;
+    }
+
+    /**
+     * Makes a given tree the newest snapshot of a history, durably: a start finds it, and nothing behind it in the log. The tree that was there
+     * is written into a folder beside it, which nothing removes but a person.
+     *
+     * @param given goes on behind the former: its zxid is the higher one
+     * @return the folder
+     * @throws IOException only if a start still finds the former tree
+     */
+    public static Path replace(
+            Disk disk, Path snapDirectory, TreeCapture former, TreeCapture given, SnapshotOptions options)
+            throws IOException {
+        Path folder = keep(disk, snapDirectory, former, options);
+        new SnapshotWriter(disk, snapDirectory, options).write(given);
+        return folder;
+    }
+
+    /** Writes the tree that a restore replaces into a new folder that only the owner can read, and returns the folder. */
+    public static Path keep(Disk disk, Path snapDirectory, TreeCapture former, SnapshotOptions options)
+            throws IOException {
+        Path folder = Quarantine.newFolder(disk, snapDirectory, KEPT);
+        new SnapshotWriter(disk, folder, options).write(former);
+        return folder;
+    }
+
+    private static Compression compressionOf(Disk disk, Path path) throws IOException {
+        try (DiskFile file = disk.read(path)) {
+            for (Compression packed : new Compression[] {Compression.GZ, Compression.SNAPPY}) {
+                ByteBuffer begin = ByteBuffer.allocate(packed.magic().length);
+                while (begin.hasRemaining() && file.read(begin.position(), begin) > 0) {}
+                if (Arrays.equals(begin.array(), packed.magic())) {
+                    return packed;
+                }
+            }
+        }
+        return Compression.NONE;
+    }
+}

@@ -1,0 +1,382 @@
+package io.paddock.server.backup;
+
+import io.paddock.common.BusyFiles;
+import io.paddock.common.Zxid;
+import io.paddock.server.backup.Manifest.Point;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.DiskOutputStream;
+import io.paddock.server.storage.log.LogCopy;
+import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Copies a server's history into a backup. Meanwhile the server may run, roll its log, purge old files, or truncate its
+ * log at the leader's request. Used once.
+ *
+ * <p>A log does not show that the server ran on other files for a while, as it does between a restore and its undo. So
+ * a run covers only the time since the server's snapshots have been in place, and no time that the folder has for
+ * another history.
+ */
+final class BackupWriter {
+
+    /** Behind a snapshot smaller than this the log may grow before it is worth another one. */
+    private static final long LOG_BYTES_MIN = 64L << 20;
+
+    /** A server that removes files while they are read is asked again, this often. */
+    private static final int ATTEMPTS = 5;
+
+    private static final int COPY_BYTES = 256 << 10;
+
+    /** The result of a run, for the command's output. */
+    record BackupResult(Backup backup, boolean isNew, long transactions) {}
+
+    private final Disk disk = FileDisk.ownerOnly();
+    private final BackupFolder folder;
+    private final DataDirs source;
+    private final long committedZxid;
+    private final long committedAtMs;
+    private final CopyThrottle pace;
+    private final FileTimes fileTimes;
+
+    /** A new backup covers no earlier time. */
+    private long earliestMs;
+
+    /**
+     * @param committedZxid nothing beyond it is copied
+     * @param committedAtMs when that was the last committed transaction; 0 if unknown
+     */
+    BackupWriter(
+            BackupFolder folder,
+            DataDirs source,
+            long committedZxid,
+            long committedAtMs,
+            CopyThrottle pace,
+            FileTimes fileTimes) {
+        this.folder = folder;
+        this.source = source;
+        this.committedZxid = committedZxid;
+        this.committedAtMs = committedAtMs;
+        this.pace = pace;
+        this.fileTimes = fileTimes;
+    }
+
+    /** @param whole begin a new backup even if the newest one could be gone on with */
+    BackupResult run(boolean whole) throws BackupProblem, IOException {
+        List<Backup> backups = folder.backups();
+        if (!backups.isEmpty()) {
+            // Also before a new backup begins: otherwise no backup would hold the transactions up to its snapshot.
+            try {
+                BackupResult more = goOnWith(backups.get(backups.size() - 1));
+                if (more != null && !whole) {
+                    return more;
+                }
+            } catch (BackupProblem | IOException e) {
+                if (!whole) { // --full is the way to get past a damaged backup.
+                    throw e;
+                }
+            }
+        }
+        for (int attempt = 1; ; attempt++) {
+            Path unfinished = folder.begin(Instant.now());
+            try {
+                return begin(unfinished);
+            } catch (NoSuchFileException e) {
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+            } finally {
+                if (Files.exists(unfinished)) {
+                    BackupFolder.delete(unfinished);
+                }
+            }
+        }
+    }
+
+    /** Adds what is new. Null if a new backup is due: this one has become too long, or the server's history has left it. */
+    private BackupResult goOnWith(Backup backup) throws BackupProblem, IOException {
+        Manifest manifest = backup.manifest();
+        Period period = Period.of(backup);
+        startAfter(period);
+        long snapshotBytes = Files.size(backup.snapshot().path());
+        boolean tooLong = backup.bytes() - snapshotBytes > Math.max(LOG_BYTES_MIN, 2 * snapshotBytes);
+        // Without a transaction to be known again by, only an unbroken row of numbers tells that nothing is missing.
+        boolean unsure =
+                manifest.lastChecksum() == 0 && Zxid.epoch(manifest.last().zxid()) != Zxid.epoch(committedZxid);
+        if (unsure || backup.wasUsed()) {
+            return null;
+        }
+        Added added;
+        try {
+            if (manifest.lastChecksum() == 0 && !(period.isKnown() && serverStillHas(backup))) {
+                return null;
+            }
+            try (OpenLogs logs =
+                    new OpenLogs(disk, source.logs(), manifest.last().zxid())) {
+                added = addLog(logs, backup.files(), manifest.last(), manifest.lastChecksum());
+            }
+        } catch (DamagedData | NoSuchFileException gone) {
+            return null; // The server has removed what comes next. If it has lost it, a new backup will say so.
+        }
+        if (added == null) {
+            return null;
+        }
+        List<Manifest.Entry> files = new ArrayList<>(manifest.files());
+        if (added.count > 0) {
+            files.add(entry(added.file));
+        }
+        Backup longer = new Backup(
+                backup.folder(), new Manifest(manifest.first(), added.last, added.lastChecksum, List.copyOf(files)));
+        // If the history continues in spite of a restore, that restore was undone.
+        long sinceMs = Math.max(oldestSnapshotMs(), added.superseded ? 0 : lastRestoreMs());
+        Period extended = period.plus(sinceMs, untilMs(added));
+        longer.write(extended);
+        if (added.superseded) {
+            startAfter(extended);
+        } else if (extended.isKnown()) {
+            earliestMs = extended.last().fromMs(); // The history is the same, so the periods may overlap.
+        }
+        return tooLong || added.superseded ? null : new BackupResult(longer, false, added.count);
+    }
+
+    private void startAfter(Period period) {
+        if (period.isKnown()) {
+            earliestMs = Math.max(period.last().fromMs(), period.last().untilMs() + 1);
+        }
+    }
+
+    /** Returns since when the server has had these files. Later snapshots prove nothing: the server writes them itself. */
+    private long oldestSnapshotMs() throws IOException {
+        long oldestMs = System.currentTimeMillis();
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, source.snapshots())) {
+            try {
+                oldestMs = Math.min(oldestMs, fileTimes.inPlaceSinceMs(snapshot.path()));
+            } catch (NoSuchFileException purged) {
+                // The remaining snapshots give a later time, which is safe.
+            }
+        }
+        return oldestMs;
+    }
+
+    /** Returns when a restore or its undo last changed a folder of former files. A restore over HTTP moves no snapshot. */
+    private long lastRestoreMs() throws IOException {
+        long lastMs = 0;
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(source.snapshots(), "before-restore-*")) {
+            for (Path former : folders) {
+                lastMs = Math.max(lastMs, fileTimes.inPlaceSinceMs(former));
+            }
+        }
+        return lastMs;
+    }
+
+    /** Whether the server has the very snapshot of a backup without a log. Two restores can give two states the same zxid. */
+    private boolean serverStillHas(Backup backup) throws BackupProblem, IOException {
+        Path original = source.snapshots().resolve(backup.snapshot().name());
+        return Sha256.of(original, pace).equals(backup.manifest().files().get(0).sha256());
+    }
+
+    /** Returns the end of the period. A server may apply a transaction before its own log has it; then the copy is not current. */
+    private long untilMs(Added added) {
+        boolean noTransaction = committedZxid == Long.MAX_VALUE || Zxid.counter(committedZxid) == 0;
+        boolean current = !added.superseded && (noTransaction || added.last.zxid() == committedZxid);
+        return Math.max(added.last.timeMs() - 1, current ? committedAtMs : 0);
+    }
+
+    private BackupResult begin(Path unfinished) throws BackupProblem, IOException {
+        Path files = unfinished.resolve(Backup.FILES);
+        List<String> problems = new ArrayList<>();
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, source.snapshots())) {
+            if (snapshot.zxid() > committedZxid) {
+                problems.add("  " + snapshot.name() + " is newer than what the server has applied");
+            } else if (!snapshot.looksComplete(disk)) {
+                problems.add("  " + snapshot.name() + " is incomplete");
+            } else {
+                try (OpenLogs logs = new OpenLogs(disk, source.logs(), snapshot.zxid() + 1)) {
+                    long inPlaceMs = fileTimes.inPlaceSinceMs(snapshot.path());
+                    SnapshotFile copy = copy(snapshot, files);
+                    SnapshotReader.Facts facts = factsOf(copy, problems);
+                    if (facts != null) {
+                        return finish(logs, unfinished, copy, facts, inPlaceAfterCopyMs(snapshot, inPlaceMs));
+                    }
+                    BusyFiles.delete(copy.path());
+                }
+            }
+        }
+        throw new BackupProblem("There is no snapshot in " + source.snapshots() + " that a backup can start from"
+                + (problems.isEmpty() ? "." : ":\n" + String.join("\n", problems)));
+    }
+
+    private long inPlaceAfterCopyMs(SnapshotFile snapshot, long beforeCopyMs) throws IOException {
+        try {
+            return fileTimes.inPlaceSinceMs(snapshot.path());
+        } catch (NoSuchFileException purged) {
+            return beforeCopyMs;
+        }
+    }
+
+    /** Null, and one problem more, if a backup cannot begin with it. */
+    private SnapshotReader.Facts factsOf(SnapshotFile copy, List<String> problems) {
+        try {
+            SnapshotReader.Facts facts = SnapshotReader.facts(disk, copy);
+            if (facts.newestZxid() <= committedZxid) {
+                return facts;
+            }
+            problems.add("  " + copy.name() + " shows later changes than the server has applied");
+        } catch (IOException e) {
+            problems.add("  " + copy.name() + " cannot be read: " + e.getMessage());
+        }
+        return null;
+    }
+
+    private BackupResult finish(
+            OpenLogs logs, Path unfinished, SnapshotFile snapshot, SnapshotReader.Facts facts, long inPlaceMs)
+            throws BackupProblem, IOException {
+        Point first = new Point(snapshot.zxid(), facts.newestTimeMs());
+        Added added = addLog(logs, snapshot.path().getParent(), first, 0);
+        if (added == null || added.last.zxid() < facts.newestZxid()) {
+            throw new BackupProblem("The log in " + source.logs() + " does not continue after " + snapshot.name()
+                    + ". Is this the dataLogDir of the server?");
+        }
+        List<Manifest.Entry> files = new ArrayList<>();
+        files.add(entry(snapshot.path()));
+        if (added.count > 0) {
+            files.add(entry(added.file));
+        }
+        Manifest manifest = new Manifest(first, added.last, added.lastChecksum, List.copyOf(files));
+        Backup backup = new Backup(unfinished, manifest);
+        long fromMs = Math.max(Math.max(earliestMs, lastRestoreMs()), Math.max(inPlaceMs, first.timeMs()));
+        backup.write(new Period(fromMs, untilMs(added)));
+        return new BackupResult(new Backup(folder.finish(unfinished), manifest), true, added.count);
+    }
+
+    /** Copies the bytes as they are, packed or not. */
+    private SnapshotFile copy(SnapshotFile snapshot, Path files) throws IOException {
+        Path target = files.resolve(snapshot.name());
+        byte[] buffer = new byte[COPY_BYTES];
+        try (InputStream in = Files.newInputStream(snapshot.path());
+                OutputStream out = new DiskOutputStream(disk.create(target), () -> {})) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                out.write(buffer, 0, count);
+                pace.moved(count);
+            }
+        }
+        disk.forceDirectory(files);
+        return SnapshotFile.list(disk, files).get(0);
+    }
+
+    /**
+     * @param file null if there was nothing to add
+     * @param superseded whether the server continued from a snapshot that this log does not lead to: after a restore,
+     *     or after it received the leader's snapshot
+     */
+    private record Added(Path file, long count, Point last, long lastChecksum, boolean superseded) {}
+
+    /**
+     * Writes what follows a transaction into a file of its own.
+     *
+     * @param lastChecksum by which the transaction itself must be found in the server's log; 0 if only its successor will do
+     * @return null if the log does not go on from there
+     */
+    private Added addLog(OpenLogs logs, Path files, Point last, long lastChecksum) throws IOException {
+        boolean known = lastChecksum == 0;
+        Point newest = last;
+        long newestChecksum = lastChecksum;
+        long count = 0;
+        Path file = null;
+        LogCopy copy = null;
+        NavigableSet<Long> snapshots = snapshotZxids();
+        try (TxnLogReader reader = TxnLogReader.following(logs, source.logs(), known ? last.zxid() : last.zxid() - 1)) {
+            while (next(reader, snapshots) && reader.zxid() <= committedZxid) {
+                byte[] payload = reader.payload();
+                if (reader.zxid() <= last.zxid()) {
+                    known |= LogCopy.checksum(payload) == lastChecksum;
+                    continue;
+                }
+                if (!known) {
+                    return null;
+                }
+                if (!snapshots
+                        .subSet(newest.zxid(), false, reader.zxid(), false)
+                        .isEmpty()) {
+                    break;
+                }
+                if (copy == null) {
+                    file = files.resolve("log." + Long.toHexString(reader.zxid()));
+                    copy = new LogCopy(disk, file, null);
+                }
+                copy.append(payload);
+                pace.moved(payload.length);
+                newest = new Point(reader.zxid(), timeOf(payload));
+                newestChecksum = LogCopy.checksum(payload);
+                count++;
+            }
+            if (copy != null) {
+                copy.finish();
+            }
+        } finally {
+            if (copy != null) {
+                copy.close();
+            }
+        }
+        return known ? new Added(file, count, newest, newestChecksum, snapshots.higher(newest.zxid()) != null) : null;
+    }
+
+    /** A gap in the log is no error if a snapshot follows it: the log of that history ends there. */
+    private static boolean next(TxnLogReader reader, NavigableSet<Long> snapshots) throws IOException {
+        try {
+            return reader.next();
+        } catch (DamagedData gap) {
+            if (snapshots.higher(reader.lastZxid()) == null) {
+                throw gap;
+            }
+            return false;
+        }
+    }
+
+    private NavigableSet<Long> snapshotZxids() throws IOException {
+        NavigableSet<Long> zxids = new TreeSet<>();
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, source.snapshots())) {
+            if (snapshot.zxid() <= committedZxid && snapshot.looksComplete(disk)) {
+                zxids.add(snapshot.zxid());
+            }
+        }
+        return zxids;
+    }
+
+    /** The fourth field of its header. */
+    private static long timeOf(byte[] payload) {
+        return ByteBuffer.wrap(payload).getLong(8 + 4 + 8);
+    }
+
+    private Manifest.Entry entry(Path file) throws IOException {
+        return new Manifest.Entry(Sha256.of(file, pace), Backup.FILES + "/" + file.getFileName());
+    }
+
+    /** For messages. */
+    static String summary(BackupResult taken) {
+        Manifest manifest = taken.backup.manifest();
+        return (taken.isNew ? "Began " : taken.transactions == 0 ? "Nothing new for " : "Went on with ")
+                + taken.backup.folder() + ": " + taken.transactions + " transactions"
+                + (taken.isNew
+                        ? " after the snapshot of "
+                                + Zxid.toHex(manifest.first().zxid())
+                        : "") + ", up to "
+                + Zxid.toHex(manifest.last().zxid()) + " of " + Manifest.timeOf(manifest.last());
+    }
+}

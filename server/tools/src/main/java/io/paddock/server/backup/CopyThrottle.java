@@ -1,0 +1,33 @@
+package io.paddock.server.backup;
+
+import java.util.concurrent.locks.LockSupport;
+
+/** Limits the rate of a copy, to leave disk bandwidth for the running server's log. Used by one thread. */
+final class CopyThrottle {
+
+    /** As fast as it goes. */
+    static final CopyThrottle NONE = new CopyThrottle(0);
+
+    private final long bytesPerSecond;
+    private final long startNanos = System.nanoTime();
+    private long bytes;
+
+    /** @param bytesPerSecond 0 for no limit */
+    CopyThrottle(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    /** Returns when these bytes were due. */
+    void moved(long count) {
+        if (bytesPerSecond == 0) {
+            return;
+        }
+        bytes += count;
+        long dueNanos = (long) (bytes * 1e9 / bytesPerSecond);
+        for (long early = dueNanos - (System.nanoTime() - startNanos);
+                early > 1_000_000;
+                early = dueNanos - (System.nanoTime() - startNanos)) {
+            LockSupport.parkNanos(early);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.paddock.server.backup;
+
+import io.paddock.common.Path;
+import io.paddock.common.Zxid;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.UnknownAcl;
+import io.paddock.server.txn.Apply;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+import java.io.IOException;
+
+/**
+ * The tree at a given moment, rebuilt from a backup's snapshot and the transactions up to that moment.
+ *
+ * @param timeMs the time of the last applied transaction
+ * @param digestFits whether the tree matches the digest that the server logged at that point; null if unknown
+ */
+record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
+
+    /** Reads the backup, whose sums were {@linkplain Backup#check compared}. */
+    static RebuiltTree of(Backup backup, Moment moment) throws BackupProblem, IOException {
+        Disk disk = new FileDisk();
+        Manifest manifest = backup.manifest();
+        SnapshotReader.Facts facts = SnapshotReader.facts(disk, backup.snapshot());
+        Tree tree = SnapshotReader.read(disk, backup.snapshot()).tree();
+        tree.lastZxid(manifest.first().zxid());
+        long timeMs = manifest.first().timeMs();
+        Boolean fits = null;
+        boolean startsEpoch = false;
+        try (TxnLogReader reader =
+                TxnLogReader.following(disk, backup.files(), manifest.first().zxid())) {
+            while (tree.lastZxid() < manifest.last().zxid() && reader.next()) {
+                LoggedTxn logged = LoggedTxn.decode(reader.payload());
+                if (!moment.includes(logged.zxid(), logged.header().timeMs())) {
+                    startsEpoch = logged.zxid() == moment.zxid() + 1;
+                    break;
+                }
+                Apply.replay(tree, logged);
+                timeMs = logged.header().timeMs();
+                if (!(logged.txn() instanceof Txn.Failure)) {
+                    fits = logged.digest() == null ? null : logged.digest().treeDigest() == tree.digest();
+                }
+            }
+        }
+        // A new leader reports the zxid with counter 0, which no transaction has: it names the state before the epoch.
+        if (moment.zxid() != Long.MAX_VALUE && moment.zxid() != tree.lastZxid() && !startsEpoch) {
+            throw new BackupProblem("The backup " + backup.folder() + " has no transaction " + moment
+                    + ". The last transaction before it is " + Zxid.toHex(tree.lastZxid()) + ".");
+        }
+        // A server of Apache's writes its snapshots while it goes on: they show parts of what came meanwhile.
+        if (tree.lastZxid() < facts.newestZxid()) {
+            throw new BackupProblem("The snapshot of " + backup.folder()
+                    + " is fuzzy: it contains parts of later transactions. The earliest"
+                    + " state that it can restore is zxid " + Zxid.toHex(facts.newestZxid()) + ".");
+        }
+        Path withoutAcl = UnknownAcl.findUser(tree);
+        if (withoutAcl != null && !Boolean.getBoolean("paddock.trustMissingAcls")) {
+            throw new BackupProblem(
+                    "The snapshot of " + backup.folder() + " lacks the ACL of " + withoutAcl
+                            + ". If the ACL was set while the snapshot was written, choose a later time or zxid. JVMFLAGS=-Dpaddock.trustMissingAcls=true restores such znodes with an ACL that denies all access.");
+        }
+        tree.restored();
+        return new RebuiltTree(tree, timeMs, fits);
+    }
+}

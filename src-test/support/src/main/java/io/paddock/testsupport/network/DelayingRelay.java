@@ -1,0 +1,102 @@
+package io.paddock.testsupport.network;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A relay through which one server reaches a port of another server. A relayed connection closes when the process at
+ * either end exits. Owned by its network, which closes it.
+ */
+final class DelayingRelay implements AutoCloseable {
+    /** Whoever dials cannot be refused any more, so a server that is about to listen is waited for. */
+    private static final int DIALS_MAX = 50;
+
+    private static final long DIAL_AGAIN_MS = 10;
+
+    @FunctionalInterface
+    private interface Task {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final Site near;
+    private final Site far;
+    private final int target;
+    private final long roundTripNanos;
+
+    /** @param target a port of the loopback address */
+    DelayingRelay(Site near, Site far, int target, Duration roundTrip) throws IOException {
+        this.near = near;
+        this.far = far;
+        this.target = target;
+        this.roundTripNanos = roundTrip.toNanos();
+        start(this::acceptAll);
+    }
+
+    int port() {
+        return listening.getLocalPort();
+    }
+
+    private void acceptAll() throws IOException {
+        while (!listening.isClosed()) {
+            Socket caller = listening.accept();
+            start(() -> connect(caller));
+        }
+    }
+
+    private void connect(Socket caller) throws IOException, InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(roundTripNanos); // The handshake of TCP.
+        try {
+            Socket called = dial();
+            carry(caller, called);
+            carry(called, caller);
+        } catch (IOException refused) {
+            caller.close();
+        }
+    }
+
+    private Socket dial() throws IOException, InterruptedException {
+        for (int dials = 1; ; dials++) {
+            try {
+                return new Socket(InetAddress.getLoopbackAddress(), target);
+            } catch (ConnectException refused) {
+                if (dials == DIALS_MAX) {
+                    throw refused;
+                }
+                Thread.sleep(DIAL_AGAIN_MS);
+            }
+        }
+    }
+
+    private void carry(Socket from, Socket to) throws IOException {
+        to.setTcpNoDelay(true);
+        Direction direction =
+                new Direction(roundTripNanos / 2, () -> Math.max(near.nanosUntilBack(), far.nanosUntilBack()));
+        start(() -> direction.takeFrom(from));
+        start(() -> direction.handTo(to));
+    }
+
+    private static void start(Task task) {
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        task.run();
+                    } catch (IOException | InterruptedException closed) {
+                        // So it ends.
+                    }
+                },
+                "line");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void close() throws IOException {
+        listening.close();
+    }
+}

@@ -1,0 +1,54 @@
+package io.paddock.testsupport.network;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A high-latency network: the servers connect through relays in this process. The relays delay bytes and lose none, so
+ * TCP's congestion control has no effect. Owned by one thread.
+ */
+public final class HighLatencyNetwork implements Network, AutoCloseable {
+
+    private final Duration roundTrip;
+    private final Map<Long, Site> sites = new HashMap<>();
+    private final List<DelayingRelay> lines = new ArrayList<>();
+
+    /** @param roundTrip between any two servers */
+    public HighLatencyNetwork(Duration roundTrip) {
+        this.roundTrip = roundTrip;
+    }
+
+    @Override
+    public String line(long at, long peer, int quorumPort, int electionPort) throws IOException {
+        return at == peer
+                ? LOOPBACK.line(at, peer, quorumPort, electionPort)
+                : LOOPBACK.line(at, peer, relay(at, peer, quorumPort), relay(at, peer, electionPort));
+    }
+
+    /** Answers its port. */
+    private int relay(long at, long peer, int target) throws IOException {
+        DelayingRelay line = new DelayingRelay(site(at), site(peer), target, roundTrip);
+        lines.add(line);
+        return line.port();
+    }
+
+    /** The lines of that server carry nothing for so long from now on, whatever was said before. */
+    public void cutOff(long sid, Duration outage) {
+        site(sid).cutOff(outage);
+    }
+
+    private Site site(long sid) {
+        return sites.computeIfAbsent(sid, first -> new Site());
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (DelayingRelay line : lines) {
+            line.close();
+        }
+    }
+}
