@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>The round number selects the candidate, so servers that share a list agree on it without another message. If that voter is
- *       absent, the best vote wins the round.
+ *       absent or has no weight, the best vote wins the round.
  *   <li>A server votes for that candidate unless its own history is later. Rounds time out, so every voter gets a turn.
  *   <li>In any connected quorum, no server is ahead of the one with the latest history. That server wins in its turn.
  * </ol>

@@ -37,7 +37,7 @@ import java.util.function.Function;
  *
  * <p>Between two roles the disk comes to rest: what is claimed in an election is what a crash would leave (hazards H8, H9).
  * A peer that tried to lead or to follow and could not waits a little longer each time, and longest if it was elected
- * and could not be followed, so that the others elect somebody whom they can reach (H31).
+ * and could not be followed, so that the others elect somebody whom they can reach (H31). A learner whose attempt took long hardly waits.
  *
  * <p>The public events concern only the role. The others reach this class through {@link Replica}, because they can commit
  * transactions or replace the tree.
@@ -53,7 +53,7 @@ public final class Participation {
     private static final long PAUSE_MS_MAX = 2_000;
     /** Even half of it outlasts the pauses of the other servers, so that they meet without this one (hazard H31). */
     private static final long ELECTED_PAUSE_MS_MAX = 6_000;
-    /** In a row: from here on an attempt is a single dial, and the pause a third of a second or more. */
+    /** In a row: from here on an attempt is a single dial, and the pause after a quick failure a third of a second or more. */
     private static final int FAILURES_OFTEN = 5;
 
     /** Told of each new role, within the step that brings it. */
@@ -85,6 +85,9 @@ public final class Participation {
     private long nowMs;
     /** Failures in a row. */
     private int failures;
+
+    /** How often this server was elected in vain since it last served. */
+    private long failuresAsLeader;
     /** The last leader that this server has left for its silence while joining it, since this server last served. */
     private long silentLeader = Looking.NOBODY;
 
@@ -493,6 +496,7 @@ public final class Participation {
         }
         if (next instanceof Looking looking) {
             failures = looking.failed() ? Math.min(failures + 1, 8) : 0;
+            failuresAsLeader += last instanceof Establishing ? 1 : 0;
             long pauseMs = pauseMsAfter(last);
             lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
             lookingForLeader = false;
@@ -506,6 +510,7 @@ public final class Participation {
             }
         } else if (next.serves()) {
             failures = 0;
+            failuresAsLeader = 0;
             silentLeader = Looking.NOBODY;
             servedEpoch = epochOf(next);
             election.onEstablished(servedEpoch);
@@ -521,7 +526,8 @@ public final class Participation {
 
     private long pauseMsAfter(EnsembleRole failed) {
         if (failed instanceof Establishing) {
-            return Math.min(ELECTED_PAUSE_MS_MAX, ELECTED_PAUSE_MS_MIN << failures);
+            long limitMs = Math.min(ELECTED_PAUSE_MS_MAX, PAUSE_MS_MAX * failuresAsLeader);
+            return Math.min(limitMs, ELECTED_PAUSE_MS_MIN << failures);
         } else if (failed instanceof Discovering discovering && discovering.hasTakenLong(nowMs)) {
             return PAUSE_MS_MIN; // The attempt itself limits the rate, and the next election may need this vote.
         }

@@ -70,7 +70,7 @@ public final class Discovering implements EnsembleRole {
      * An observer master is dialled once, and has a tick for its first word: there are others.
      *
      * @param failedOften this peer could not follow several times in a row: who does not let it in will hardly do so in a
-     *     moment, and the pause between two attempts is long by now
+     *     moment, and the pause after a quick failure is long by now
      */
     public Discovering(Self self, Master master, boolean failedOften, Wait wait, long nowMs, EnsembleEffects effects) {
         this.self = self;
@@ -128,15 +128,15 @@ public final class Discovering implements EnsembleRole {
         return this;
     }
 
-    /** Whether this attempt has used up the time for dialling. */
+    /** Whether this attempt has used up its dials, or the time for them. */
     public boolean hasTakenLong(long nowMs) {
-        return nowMs - begunMs >= DIALLING_MS_MAX;
+        return dials == DIALS_MAX || nowMs - begunMs >= DIALLING_MS_MAX;
     }
 
     @Override
     public EnsembleRole onDialFailed(long nowMs, EnsembleEffects effects) {
         boolean late = dials >= DIALS_MIN && hasTakenLong(nowMs);
-        if (dials == DIALS_MAX || late || !master.leads()) {
+        if (late || !master.leads()) {
             return new Looking(master + " cannot be reached", true);
         }
         redialAtMs = nowMs + REDIAL_MS;
