@@ -248,7 +248,7 @@ public final class Establishing implements EnsembleRole {
 
     /**
      * Not who has a vote only among the members that are proposed: nothing is decided without those in force, so what it has more is
-     * not ({@code Agreement}). The others may need it, and nobody would follow it.
+     * not ({@code ProposalQuorums}). The others may need it, and nobody would follow it.
      */
     private boolean decides(Learner learner) {
         return !self.quorums().isVoter(learner.sid())

@@ -200,7 +200,7 @@ public final class BackupActions {
         }
         out.println("Restored " + rebuilt.tree().size() + " znodes of " + Zxid.toHex(zxid) + ", "
                 + Manifest.timeOf(new Manifest.Point(zxid, rebuilt.timeMs())) + ", to " + target.snapshots());
-        out.println("Closed all sessions and deleted " + ephemerals + " ephemeral znodes. Clients need new sessions.");
+        out.println("Sessions have ended, and " + ephemerals + " ephemerals with them: clients begin new ones.");
         out.println("The new epoch is " + epoch + ". In an ensemble, it must be the same on every server.");
         if (!former.isEmpty()) {
             out.println("The former files are in "
@@ -244,7 +244,7 @@ public final class BackupActions {
         // Access lists hold hashes of passwords.
         Path file = call.file;
         if (Files.exists(file)) {
-            throw new BackupProblem(file + " already exists.");
+            throw new BackupProblem(file + " exists already.");
         }
         io.paddock.common.Path root = io.paddock.common.Path.of(call.path);
         if (rebuilt.tree().find(root) == Tree.NONE) {

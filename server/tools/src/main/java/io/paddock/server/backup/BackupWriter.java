@@ -374,7 +374,7 @@ final class BackupWriter {
         return (taken.isNew ? "Began " : taken.transactions == 0 ? "Nothing new for " : "Went on with ")
                 + taken.backup.folder() + ": " + taken.transactions + " transactions"
                 + (taken.isNew
-                        ? " after the snapshot of "
+                        ? " behind the snapshot of "
                                 + Zxid.toHex(manifest.first().zxid())
                         : "") + ", up to "
                 + Zxid.toHex(manifest.last().zxid()) + " of " + Manifest.timeOf(manifest.last());

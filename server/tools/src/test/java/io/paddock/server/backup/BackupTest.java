@@ -64,7 +64,7 @@ class BackupTest {
         server.create(5);
         assertThat(take().out())
                 .startsWith("Began ")
-                .contains(": 5 transactions after the snapshot of 0x0, up to 0x5 ");
+                .contains(": 5 transactions behind the snapshot of 0x0, up to 0x5 ");
         Map<String, FileTime> before = files();
         server.create(2);
         server.roll();
@@ -104,7 +104,7 @@ class BackupTest {
         server.snapshot();
         server.create(2);
         Files.delete(server.directories.logs().resolve("log.1"));
-        assertThat(take().out()).startsWith("Began ").contains("after the snapshot of 0x7, up to 0x9 ");
+        assertThat(take().out()).startsWith("Began ").contains("behind the snapshot of 0x7, up to 0x9 ");
         assertThat(call(server.directories, "", "list", backups).out().lines()).hasSize(2);
         assertThat(call(server.directories, "9", "take", backups, "--full", "--keep", 1)
                         .out())
@@ -387,7 +387,7 @@ class BackupTest {
     void sessionsEndAndEphemeralsGo() throws IOException {
         server.create(1).connect();
         take();
-        assertThat(call(target, "", "restore", backups).out()).contains("deleted 1 ephemeral znodes");
+        assertThat(call(target, "", "restore", backups).out()).contains("and 1 ephemerals with them");
         Tree tree = recovered().tree();
         assertThat(tree.sessions()).isEmpty();
         assertThat(tree.find(Path.of("/lock"))).isEqualTo(Tree.NONE);
@@ -531,7 +531,7 @@ class BackupTest {
                         + "{\"path\":\"/\",\"data\":\"data 2\",\"mzxid\":\"0x2\",\"aclVersion\":0,\"ctime\":1767225601000,"
                         + "\"mtime\":1767225601000,\"dataVersion\":0,\"nextSequence\":0,"
                         + "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]}\n");
-        assertThat(call(target, "", "export", backups, "/n2", file).err()).isEqualTo(file + " already exists.\n");
+        assertThat(call(target, "", "export", backups, "/n2", file).err()).isEqualTo(file + " exists already.\n");
         assertThat(call(target, "", "export", backups, "/nix", folder.resolve("more"))
                         .err())
                 .isEqualTo("There was no znode /nix at that moment.\n");

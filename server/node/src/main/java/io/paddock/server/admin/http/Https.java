@@ -26,7 +26,7 @@ public record Https(LiveTls tls, boolean plainToo, String portName) {
     private static final Logger LOG = LoggerFactory.getLogger(Https.class);
     private static final LogLimiter FAILURES = new LogLimiter(10, " (and %s more since the last line)");
 
-    /** Adds the {@code HstsHandler-Transport-Security} header, which tells browsers to use only HTTPS. */
+    /** Adds the {@code Strict-Transport-Security} header, which tells browsers to use only HTTPS. */
     private static final class HstsHandler extends ChannelOutboundHandlerAdapter {
 
         @Override
