@@ -42,8 +42,15 @@ final class FinalChecks {
 
     /** All servers serve, and every client gets a response. */
     void requireService() {
-        simulation.expect(
-                "L1", healthyWithinMs, () -> peers.values().stream().anyMatch(SimPeer::leads), "no server leads");
+        BooleanSupplier hasLeader = () -> peers.values().stream().anyMatch(SimPeer::leads);
+        try {
+            simulation.expect("L1", healthyWithinMs, hasLeader, "no server leads");
+        } catch (Broken broken) {
+            if (!broken.getMessage().startsWith("L1:") || !DataCopy.applyIfNeeded(peers.values())) {
+                throw broken;
+            }
+            simulation.expect("L1", healthyWithinMs, hasLeader, "no server leads with the copied data");
+        }
         simulation.expect(
                 "L2",
                 healthyWithinMs,

@@ -153,6 +153,27 @@ class HeavyVoterScenarioTest {
         assertThat(stage.peer(1).serves()).isFalse();
     }
 
+    /** Only the voter without weight still has an acknowledged write. A leader without that write would lose it. */
+    @Test
+    void anOperatorCopiesTheNewestDataFromAVoterWithoutWeight() {
+        Stage stage = Stage.of(
+                Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, 5L, 2L, 0L))), 0, Variant.USUAL);
+        stage.boot(1, 2);
+        SimPeer leader = stage.leaderOf(1, 2);
+        stage.boot(3);
+        stage.leaderOf(1, 2, 3);
+        stage.peer(3).kill("test");
+        stage.done(stage.session(leader).create("/a"));
+        stage.pass(200);
+        stage.peer(1).wipe();
+        stage.boot(1, 3);
+        stage.pass(20_000);
+        assertThat(stage.simulation().peers().values()).noneMatch(SimPeer::serves);
+
+        assertThat(DataCopy.applyIfNeeded(stage.simulation().peers().values())).isTrue();
+        requireDataEverywhere(stage);
+    }
+
     /** Server 2 shows that this is no first installation, so neither time nor a restart ends the wait. */
     @Test
     void noTimeoutGivesUpTheNewestData() {

@@ -354,6 +354,11 @@ final class SimStorage {
         currentEpoch = 0;
     }
 
+    /** Replaces the files with those of another stopped server. */
+    void copyFrom(SimStorage source) {
+        disk = source.disk.durableCopy();
+    }
+
     private void stop() {
         restored = false;
         tasks.clear();
