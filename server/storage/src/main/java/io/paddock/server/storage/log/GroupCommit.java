@@ -14,6 +14,9 @@ public final class GroupCommit {
     /** A faster disk completes its fsync before the clients send their next writes. */
     static final long SLOW_FSYNC_NANOS = 1_000_000;
 
+    /** The transfer time of a disk that writes 250 MB/s. Merging two batches does not save this part of an fsync. */
+    private static final long TRANSFER_NANOS_PER_BYTE = 4;
+
     static final long WAIT_NANOS_MAX = 10_000_000;
 
     /** A wait of a third of an fsync pays off if half of the clients return. */
@@ -29,6 +32,7 @@ public final class GroupCommit {
     private static final long SLOW_DISK_BATCH_BYTES = 32 << 20;
 
     private long lastFsyncNanos;
+    private long lastOverheadNanos;
     private long lastFsyncEndNanos;
     private int lastBatchTxns;
 
@@ -87,11 +91,14 @@ public final class GroupCommit {
         } else if (backoffLeft > 0) {
             backoffLeft--;
         }
-        long usualNanos = Math.min(lastFsyncNanos, tookNanos); // One stall does not make a disk slow.
-        boolean waits = usualNanos >= SLOW_FSYNC_NANOS && backoffLeft == 0;
+        // One stall does not make a disk slow.
+        long overheadNanos = tookNanos - bytes * TRANSFER_NANOS_PER_BYTE;
+        boolean waits = Math.min(lastOverheadNanos, overheadNanos) >= SLOW_FSYNC_NANOS && backoffLeft == 0;
+        long usualNanos = Math.min(lastFsyncNanos, tookNanos);
         waitNanos = waits ? Math.min(usualNanos / FSYNC_TO_WAIT_RATIO, WAIT_NANOS_MAX) : 0;
         waitStartNanos = nowNanos;
         lastFsyncNanos = tookNanos;
+        lastOverheadNanos = overheadNanos;
         lastFsyncEndNanos = nowNanos;
         lastBatchTxns = txns;
         txns = 0;

@@ -58,6 +58,21 @@ class GroupCommitTest {
     }
 
     @Test
+    void largeBatchesWaitOnlyIfTheirSizeDoesNotExplainTheSlowFsync() {
+        for (int i = 0; i < 2; i++) {
+            groupCommit.onAppended(4, 400_000, nowNanos - 1);
+            force(4, 2 * GroupCommit.SLOW_FSYNC_NANOS);
+        }
+        assertThat(waitsWith(1)).isFalse();
+
+        for (int i = 0; i < 2; i++) {
+            groupCommit.onAppended(3, 400_000, nowNanos - 1);
+            force(4, FORCE_NANOS);
+        }
+        assertThat(waitsWith(1)).isTrue();
+    }
+
+    @Test
     void aDiskThatHangsAddsLittle() {
         force(50, 500 * FORCE_NANOS);
         force(50, 500 * FORCE_NANOS);
