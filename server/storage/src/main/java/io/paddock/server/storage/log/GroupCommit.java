@@ -31,6 +31,9 @@ public final class GroupCommit {
     /** Only an fsync shows the replica that a disk with a backlog makes progress. */
     private static final long SLOW_DISK_BATCH_BYTES = 32 << 20;
 
+    /** Until a fast fsync has shown a low latency, the size of a batch does not explain a slow one. */
+    private boolean sawFastFsync;
+
     private long lastFsyncNanos;
     private long lastOverheadNanos;
     private long lastFsyncEndNanos;
@@ -91,9 +94,10 @@ public final class GroupCommit {
         } else if (backoffLeft > 0) {
             backoffLeft--;
         }
+                sawFastFsync |= tookNanos < SLOW_FSYNC_NANOS;
+        long overheadNanos = sawFastFsync ? tookNanos - bytes * TRANSFER_NANOS_PER_BYTE : tookNanos;
         // One stall does not make a disk slow.
-        long overheadNanos = tookNanos - bytes * TRANSFER_NANOS_PER_BYTE;
-        boolean waits = Math.min(lastOverheadNanos, overheadNanos) >= SLOW_FSYNC_NANOS && backoffLeft == 0;
+boolean waits = Math.min(lastOverheadNanos, overheadNanos) >= SLOW_FSYNC_NANOS && backoffLeft == 0;
         long usualNanos = Math.min(lastFsyncNanos, tookNanos);
         waitNanos = waits ? Math.min(usualNanos / FSYNC_TO_WAIT_RATIO, WAIT_NANOS_MAX) : 0;
         waitStartNanos = nowNanos;

@@ -59,6 +59,7 @@ class GroupCommitTest {
 
     @Test
     void largeBatchesWaitOnlyIfTheirSizeDoesNotExplainTheSlowFsync() {
+        force(1, 200_000);
         for (int i = 0; i < 2; i++) {
             groupCommit.onAppended(4, 400_000, nowNanos - 1);
             force(4, 2 * GroupCommit.SLOW_FSYNC_NANOS);
@@ -68,6 +69,15 @@ class GroupCommitTest {
         for (int i = 0; i < 2; i++) {
             groupCommit.onAppended(3, 400_000, nowNanos - 1);
             force(4, FORCE_NANOS);
+        }
+        assertThat(waitsWith(1)).isTrue();
+    }
+
+    @Test
+    void largeBatchesWaitOnADiskWithHighLatencyAndHighBandwidth() {
+        for (int i = 0; i < 2; i++) {
+            groupCommit.onAppended(4, 400_000, nowNanos - 1);
+            force(4, 2 * GroupCommit.SLOW_FSYNC_NANOS);
         }
         assertThat(waitsWith(1)).isTrue();
     }
