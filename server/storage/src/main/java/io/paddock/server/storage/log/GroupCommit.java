@@ -94,10 +94,10 @@ public final class GroupCommit {
         } else if (backoffLeft > 0) {
             backoffLeft--;
         }
-                sawFastFsync |= tookNanos < SLOW_FSYNC_NANOS;
+        sawFastFsync |= tookNanos < SLOW_FSYNC_NANOS;
         long overheadNanos = sawFastFsync ? tookNanos - bytes * TRANSFER_NANOS_PER_BYTE : tookNanos;
         // One stall does not make a disk slow.
-boolean waits = Math.min(lastOverheadNanos, overheadNanos) >= SLOW_FSYNC_NANOS && backoffLeft == 0;
+        boolean waits = Math.min(lastOverheadNanos, overheadNanos) >= SLOW_FSYNC_NANOS && backoffLeft == 0;
         long usualNanos = Math.min(lastFsyncNanos, tookNanos);
         waitNanos = waits ? Math.min(usualNanos / FSYNC_TO_WAIT_RATIO, WAIT_NANOS_MAX) : 0;
         waitStartNanos = nowNanos;
