@@ -104,7 +104,7 @@ STEPS = [
     ),
     Step(
         "kubernetes",
-        "src-test/kubernetes/run",
+        f"src-test/kubernetes/run --release {RELEASES[-1]}",
         ("src-test/kubernetes/", "deploy/", "docs/deploy/kubernetes.md", "docs/deploy/bitnami.md"),
         root=True,
     ),
