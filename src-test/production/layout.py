@@ -56,14 +56,17 @@ class Layout:
     """Keys for every zoo.cfg, such as group.1. They override the manual's keys, and an empty value removes a key."""
     mounts: tuple[str, ...] = ()
     """Directories of this machine that all hosts can read, besides /usr and the JDK."""
-    kdc_site: str = MAIN_SITE
 
     @property
     def members(self) -> list[Server]:
         return [server for server in self.servers if not server.spare]
 
+    @property
+    def other_sites(self) -> list[str]:
+        return sorted({each.site for each in self.servers + self.clients} - {MAIN_SITE})
+
     @staticmethod
     def from_json(saved: dict[str, Any]) -> "Layout":
         servers = tuple(Server(**each) for each in saved["servers"])
         clients = tuple(ClientHost(**each) for each in saved["clients"])
-        return Layout(saved["mode"], servers, clients, saved["settings"], tuple(saved["mounts"]), saved["kdc_site"])
+        return Layout(saved["mode"], servers, clients, saved["settings"], tuple(saved["mounts"]))

@@ -22,7 +22,7 @@ import manual
 import rootfs
 import security
 from host import Host
-from layout import Layout, Server
+from layout import MAIN_SITE, Layout, Server
 from load import Load
 from network import Network
 from results import Failure, Result, expect, wait_until
@@ -74,7 +74,9 @@ class Ensemble:
                 network.add_host(server.name, server.site, "paddock", layout.mounts)
             for client in layout.clients:
                 network.add_host(client.name, client.site, client.name, layout.mounts)
-            network.add_host("kdc", layout.kdc_site, "root")
+            network.add_host("kdc", MAIN_SITE, "root")
+            for site in layout.other_sites:
+                network.add_host(f"kdc-{site}", site, "root")
             network.write_hosts_files({server.name for server in layout.servers if server.name_on_loopback})
             ensemble = Ensemble(layout, network)
             ensemble._install()
@@ -182,6 +184,8 @@ class Ensemble:
             self.security.equip_server(host)
             if self.security.hardened:
                 installation.restrict_quorum_ports(host, [self[each.name] for each in self.layout.servers])
+        for site in self.layout.other_sites:
+            self.security.equip_site(self[f"kdc-{site}"], [host for host in self.network.hosts.values() if host.site == site])
 
     def _first_start(self, server: Server) -> None:
         host = self[server.name]

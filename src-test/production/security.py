@@ -27,6 +27,11 @@ def add_client_flags(host: Host, flags: list[str]) -> None:
     host.write("~/.profile", f'CLIENT_JVMFLAGS="$CLIENT_JVMFLAGS {" ".join(flags)}"\n', append=True)
 
 
+def start_kdc(host: Host) -> None:
+    host.spawn("krb5kdc -n", "/var/log/kdc.log")
+    wait_until(lambda: host.succeeds("nc -z 127.0.0.1 88"), f"{host.name} listens")
+
+
 class Open:
     """No encryption, no required authentication and no ACLs. The other modes extend it."""
 
@@ -46,6 +51,9 @@ class Open:
         pass
 
     def equip_client(self, host: Host, identity: str | None) -> None:
+        pass
+
+    def equip_site(self, kdc: Host, hosts: list[Host]) -> None:
         pass
 
     def acl_id(self, identity: str) -> str:
@@ -108,8 +116,7 @@ class Kerberos(QuorumTls):
         super().prepare()
         self.kdc.write("/etc/krb5.conf", KRB5_CONF)
         self.kdc.run('mkdir /var/lib/krb5kdc /etc/krb5kdc; kdb5_util create -s -P "$(openssl rand -hex 16)"')
-        self.kdc.spawn("krb5kdc -n", "/var/log/kdc.log")
-        wait_until(lambda: self.kdc.succeeds("nc -z 127.0.0.1 88"), "the KDC listens")
+        start_kdc(self.kdc)
 
     def issue_keytab(self, host: Host, path: str, *principals: str) -> None:
         (host.root / "etc/krb5.conf").write_text(KRB5_CONF)
@@ -145,6 +152,14 @@ class Kerberos(QuorumTls):
             host.write("~/client.conf", self.jaas_section("Client"))
             add_client_flags(host, ["-Djava.security.auth.login.config=$HOME/client.conf"])
             self.kinit(host, identity)
+
+    def equip_site(self, kdc: Host, hosts: list[Host]) -> None:
+        """A site that is cut off still needs service tickets, so it gets a copy of the KDC. All principals must exist by now."""
+        for directory in ("/var/lib/krb5kdc", "/etc/krb5kdc"):
+            self.kdc.copy_to(kdc, directory, directory)
+        for host in hosts:
+            (host.root / "etc/krb5.conf").write_text(KRB5_CONF.replace(self.kdc.fqdn, kdc.fqdn))
+        start_kdc(kdc)
 
     def acl_id(self, identity: str) -> str:
         return f"sasl:{identity}@{REALM}"

@@ -115,10 +115,14 @@ STEPS = [
         programs=(("ip", "iproute2"), ("ping", "iputils-ping")),
         root=True,
     ),
-    *(
-        Step(f"production-{mode}", f"{BUILD} && src-test/production/check --mode {mode}", ("src-test/production/", "docs/"), root=True)
-        for mode in ("tls", "kerberos")
+    Step(
+        "production-tls",
+        # The part "access" needs ClickHouse, and the jars of Curator and ZooKeeper that this module fetches.
+        "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/clickhouse/run install && src-test/production/check --mode tls",
+        ("src-test/production/", "src-test/clickhouse/", "docs/"),
+        root=True,
     ),
+    Step("production-kerberos", f"{BUILD} && src-test/production/check --mode kerberos", ("src-test/production/", "docs/"), root=True),
     Step(
         "speed",
         f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {RELEASES[-1]}",

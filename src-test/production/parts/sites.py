@@ -23,7 +23,7 @@ def with_observers(mode: str) -> Layout:
         ClientHost("app", "app", "/app", load=True),
         ClientHost("standby", "standby", "/app", load=True, site="b"),
     )
-    return Layout(mode, servers, clients, kdc_site="b")
+    return Layout(mode, servers, clients)
 
 
 def with_groups(mode: str) -> Layout:
