@@ -94,7 +94,7 @@ class EnsembleSoak {
         }
     }
 
-    /** A small heap and frequent snapshots. Everything that is bounded on disk reaches its bound during the warm-up. */
+    /** A small heap and frequent snapshots. Snapshots, logs and the session journal reach their bounds during the warm-up. */
     private void configure(ServerSetup setup, List<String> archive) {
         boolean survivor = setup.dataDir().endsWith("server" + Faults.SURVIVOR + "/data");
         List<String> jvm = new ArrayList<>(archive);

@@ -12,13 +12,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Measures the resources of a server's process from outside. Immutable. */
 final class Probe {
+
+    private static final Pattern DIVERGED_COPY = Pattern.compile("paddock\\.diverged-\\d+-");
+
+    /** Failovers add copies for hours, until a server has this many. So only further copies count as files. The bytes of all copies count. */
+    private static final int DIVERGED_COPIES_MAX = 100;
 
     private final int port = FreePorts.one();
 
@@ -48,17 +55,24 @@ final class Probe {
     /** The server may purge files meanwhile, which {@link File} tolerates and {@link Files#walk} does not. */
     static Map<Resource, Long> disk(Path dataDir) {
         Map<Resource, Long> sample = new EnumMap<>(Resource.class);
-        add(dataDir.toFile(), sample);
+        Set<String> divergedCopies = new HashSet<>();
+        add(dataDir.toFile(), sample, divergedCopies);
+        sample.merge(Resource.FILES, Math.max(0L, divergedCopies.size() - DIVERGED_COPIES_MAX), Long::sum);
         return sample;
     }
 
-    private static void add(File file, Map<Resource, Long> sample) {
+    private static void add(File file, Map<Resource, Long> sample, Set<String> divergedCopies) {
         File[] children = file.listFiles();
-        sample.merge(Resource.FILES, 1L, Long::sum);
+        Matcher copy = DIVERGED_COPY.matcher(file.getName());
+        if (copy.find()) {
+            divergedCopies.add(copy.group());
+        } else {
+            sample.merge(Resource.FILES, 1L, Long::sum);
+        }
         if (children == null) {
             sample.merge(Resource.DISK_BYTES, file.length(), Long::sum);
         } else {
-            List.of(children).forEach(child -> add(child, sample));
+            List.of(children).forEach(child -> add(child, sample, divergedCopies));
         }
     }
 

@@ -82,11 +82,7 @@ public final class Database {
         this.directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
         this.metrics = metrics;
-        this.retention = new Retention(
-                disk,
-                directories.snapshots(),
-                directories.logs(),
-                config.purge().asked());
+        this.retention = new Retention(disk, directories.snapshots(), directories.logs());
         long initLimitMs = config.ensemble() == null
                 ? 0
                 : (long) config.sessions().tickMs() * config.ensemble().initLimit();

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * last seal count, so that as many usable ones remain as were asked for; of the log, everything from the oldest of them
  * on remains. Only files with a name that a server gives are removed: copies and notes that people keep beside them stay,
  * and so does a snapshot that is just being written. What a leader has replaced ({@link HistoryFiles}) goes when all in its
- * folder is older than the snapshots that stay, and only where somebody asked for the removal.
+ * folder is older than the snapshots that stay.
  *
  * <p>Owned by the snapshot thread, or by the purge command while no server runs.
  */
@@ -42,7 +42,6 @@ public final class Retention {
     private final Disk disk;
     private final Path snapDirectory;
     private final Path logDirectory;
-    private final boolean asked;
 
     /** Snapshots that were written or read whole by this process, with their lengths. */
     private final Map<Path, Long> known = new HashMap<>();
@@ -50,14 +49,7 @@ public final class Retention {
     private Map.Entry<LogFile, Long> notCovered;
     private LongSupplier neededZxid = () -> Long.MAX_VALUE;
 
-    /** For a removal that somebody asked for. */
     public Retention(Disk disk, Path snapDirectory, Path logDirectory) {
-        this(disk, snapDirectory, logDirectory, true);
-    }
-
-    /** @param asked whether somebody asked for it, or this server does it by itself */
-    public Retention(Disk disk, Path snapDirectory, Path logDirectory, boolean asked) {
-        this.asked = asked;
         this.disk = disk;
         this.snapDirectory = snapDirectory;
         this.logDirectory = logDirectory;
@@ -238,10 +230,8 @@ public final class Retention {
                 removable.add(log.path());
             }
         }
-        if (asked) {
-            for (Path directory : new LinkedHashSet<>(List.of(snapDirectory, logDirectory))) {
-                addReplaced(directory, oldestKept, removable);
-            }
+        for (Path directory : new LinkedHashSet<>(List.of(snapDirectory, logDirectory))) {
+            addReplaced(directory, oldestKept, removable);
         }
         return removable;
     }

@@ -148,7 +148,7 @@ class RetentionTest {
     }
 
     @Test
-    void whatALeaderHasReplacedGoesWhenAllOfItIsOldAndSomebodyAsked() throws IOException {
+    void whatALeaderHasReplacedGoesWhenAllOfItIsOld() throws IOException {
         snapshots(0x10, 0x20, 0x30);
         Path old = LOGS.resolve("replaced-1");
         Path newer = LOGS.resolve("replaced-2");
@@ -160,7 +160,8 @@ class RetentionTest {
         disk.create(old.resolve("snapshot.f")).close();
         disk.create(newer.resolve("log.10")).close();
         disk.create(noted.resolve("notes")).close();
-        assertThat(new Retention(disk, SNAPSHOTS, LOGS, false).purge(3)).isEmpty();
+        assertThat(new Retention(disk, SNAPSHOTS, LOGS).removableForSpace(3, zxid -> false))
+                .containsExactly(old.resolve("log.1"), old.resolve("snapshot.f"));
         assertThat(purge(3)).containsExactly("log.1", "snapshot.f");
         assertThat(disk.list(old)).isEmpty();
         assertThat(disk.list(newer)).hasSize(2);
