@@ -124,6 +124,13 @@ STEPS = [
     ),
     Step("production-kerberos", f"{BUILD} && src-test/production/check --mode kerberos", ("src-test/production/", "docs/"), root=True),
     Step(
+        "production-open",
+        "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/production/check --mode open",
+        ("src-test/production/", "src-test/clickhouse/", "docs/"),
+        programs=(("clickhouse-server", "clickhouse-server"),),
+        root=True,
+    ),
+    Step(
         "speed",
         f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {RELEASES[-1]}",
         ("src-test/benchmarks/",),
