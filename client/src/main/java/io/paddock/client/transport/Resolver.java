@@ -14,12 +14,10 @@ public final class Resolver {
     private final Executor executor;
     private final boolean literalsAtOnce;
 
-    /** Looking up a name can take long: it is done on this executor. */
-    public Resolver(Executor executor) {
-        this(executor, true);
-    }
-
-    /** @param literalsAtOnce addresses do not wait behind names; to tell them apart takes a good part of Netty's start */
+    /**
+     * @param executor runs the DNS lookups, which can be slow
+     * @param literalsAtOnce addresses do not wait behind names; to tell them apart takes a good part of Netty's start
+     */
     Resolver(Executor executor, boolean literalsAtOnce) {
         this.executor = executor;
         this.literalsAtOnce = literalsAtOnce;

@@ -31,10 +31,6 @@ final class Watchers<W> {
     private int[] free = new int[16];
     private int freeCount;
 
-    int size() {
-        return size;
-    }
-
     /** All numbers in use are below this. */
     int limit() {
         return byNumber.size();

@@ -147,5 +147,5 @@ public interface ServerView {
     record SnapshotView(long zxid, long writtenMs) {}
 
     /** A session, with its wall-clock expiry time. */
-    record SessionView(long id, int timeoutMs, long expiresAtMs) {}
+    record SessionView(long id, long expiresAtMs) {}
 }

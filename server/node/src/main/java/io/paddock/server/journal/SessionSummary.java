@@ -21,9 +21,8 @@ import java.util.stream.Stream;
  * The client of a session, and how the session ended, according to the journals of any number of servers.
  *
  * @param connections the events of the session's connections, oldest first
- * @param endedMs 0 unless the session has ended
  */
-public record SessionSummary(long session, List<OfConnection> connections, Ending ending, long endedMs) {
+public record SessionSummary(List<OfConnection> connections, Ending ending) {
 
     public enum Ending {
         /** The session is open, or no journal has its end. */
@@ -41,12 +40,12 @@ public record SessionSummary(long session, List<OfConnection> connections, Endin
                 .filter(event -> event.session() != 0)
                 .sorted(Comparator.comparingLong(JournalEvent::timeMs))
                 .collect(Collectors.groupingBy(JournalEvent::session))
-                .forEach((session, events) -> summaries.put(session, of(session, events)));
+                .forEach((session, events) -> summaries.put(session, of(events)));
         return summaries;
     }
 
     /** Takes the events of one session, in the order in which they happened. */
-    public static SessionSummary of(long session, List<JournalEvent> events) {
+    public static SessionSummary of(List<JournalEvent> events) {
         List<OfConnection> connections = only(OfConnection.class, events).toList();
         // A client's close and an expiry can both become transactions. The first one ends the session.
         Optional<Ended> ended = only(Ended.class, events).min(Comparator.comparingLong(Ended::zxid));
@@ -68,12 +67,7 @@ public record SessionSummary(long session, List<OfConnection> connections, Endin
         } else {
             ending = ended.isPresent() ? Ending.EXPIRED : Ending.NONE;
         }
-        long endedMs = Stream.of(ended, expired, byOperator, byClient)
-                .<JournalEvent>flatMap(Optional::stream)
-                .mapToLong(JournalEvent::timeMs)
-                .findFirst()
-                .orElse(0);
-        return new SessionSummary(session, connections, ending, endedMs);
+        return new SessionSummary(connections, ending);
     }
 
     private static Optional<Disconnected> disconnection(List<JournalEvent> events, DisconnectCause cause) {

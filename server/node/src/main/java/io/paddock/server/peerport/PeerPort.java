@@ -48,7 +48,6 @@ public final class PeerPort implements AutoCloseable {
 
     private static final int CLOSE_MS_MAX = 2_000;
 
-    private final PeerPortOptions options;
     private final KnownMembers members;
     private final Sockets sockets;
     private final ExecutorService names = HelperThreads.pool("paddock-peer-names", NAME_THREADS);
@@ -76,7 +75,6 @@ public final class PeerPort implements AutoCloseable {
             PeerTls tls,
             Consumer<Channel> wires,
             LongSupplier clockMs) {
-        this.options = options;
         catchUps = new CatchUpHelpers(options.observerSyncBytesMax());
         int limitTicks = Math.max(options.initLimit(), options.syncLimit());
         sockets =

@@ -518,9 +518,9 @@ class FourLetterWordsTest {
         @Override
         public List<SessionView> sessions() {
             return List.of(
-                    new SessionView(SESSION, 30000, 120_000),
-                    new SessionView(0x10000180ece0016L, 4000, 100_001),
-                    new SessionView(0x10000180ece0017L, 4000, 102_000));
+                    new SessionView(SESSION, 120_000),
+                    new SessionView(0x10000180ece0016L, 100_001),
+                    new SessionView(0x10000180ece0017L, 102_000));
         }
 
         @Override

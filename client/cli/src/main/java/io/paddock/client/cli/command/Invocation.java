@@ -22,7 +22,10 @@ public final class Invocation {
 
     private final CommandSpec spec;
     private final CommandLine parsed;
+
+    /** The arguments after the command name, without options and their values. */
     private final List<String> words;
+
     private final Connection connection;
     private final Output output;
     private final Screen screen;
@@ -39,11 +42,6 @@ public final class Invocation {
 
     public CommandSpec spec() {
         return spec;
-    }
-
-    /** The words behind the name that are neither options nor their values. */
-    public List<String> words() {
-        return words;
     }
 
     public int count() {

@@ -42,10 +42,6 @@ public final class Style {
         return type == null || type.startsWith("dumb");
     }
 
-    public boolean isColoured() {
-        return coloured;
-    }
-
     /** What is less important. */
     public String dim(String text) {
         return coloured(DIM, text);

@@ -21,16 +21,4 @@ public record ShardServices(
         LimitListener listener,
         SessionListener sessions,
         PolicyGuard policy,
-        long hashSeed) {
-
-    /** For a server without a session journal or an access policy. */
-    public ShardServices(
-            AclRules acls,
-            Authenticator authenticator,
-            ShardClock clock,
-            ShardMeter meter,
-            LimitListener listener,
-            long hashSeed) {
-        this(acls, authenticator, clock, meter, listener, SessionListener.NONE, null, hashSeed);
-    }
-}
+        long hashSeed) {}

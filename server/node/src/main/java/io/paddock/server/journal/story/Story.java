@@ -75,7 +75,7 @@ public record Story(
         List<RecordedEvent<SessionEvent>> own =
                 journals.events(SessionEvent.class).toList();
         SessionSummary summary = SessionSummary.of(
-                session, own.stream().<JournalEvent>map(RecordedEvent::event).toList());
+                own.stream().<JournalEvent>map(RecordedEvent::event).toList());
         Optional<RecordedEvent<Ended>> ended = endOf(journals);
         Optional<Ephemerals> open = ended.isPresent() ? Optional.empty() : ifOpen(session, journals, summary);
         State state = open.isPresent() ? State.OPEN : stateAfter(summary.ending());

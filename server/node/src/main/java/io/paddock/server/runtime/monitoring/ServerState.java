@@ -196,10 +196,8 @@ final class ServerState implements ServerView {
             List<SessionView> views = new ArrayList<>();
             leader.sessions()
                     .byDeadline()
-                    .forEach((deadlineMs, ids) -> ids.forEach(id -> {
-                        int timeoutMs = replica.tree().sessions().getOrDefault(id, 0);
-                        views.add(new SessionView(id, timeoutMs, deadlineMs + wallOffsetMs));
-                    }));
+                    .forEach((deadlineMs, ids) ->
+                            ids.forEach(id -> views.add(new SessionView(id, deadlineMs + wallOffsetMs))));
             return views;
         });
     }
