@@ -203,7 +203,6 @@ final class SimStorage {
         log = openLog(Math.max(0, state.lastZxid()));
         keeper = new HistoryKeeper(
                 new HistoryKeeper.Options(
-                        peer.ensemble(),
                         peer.sid(),
                         small != null && small.retain() == 0,
                         SnapshotOptions.DEFAULTS,

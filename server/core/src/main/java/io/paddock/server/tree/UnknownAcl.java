@@ -18,9 +18,14 @@ public final class UnknownAcl {
 
     /** A znode that has it; null if there is none, which is told at once. */
     public static Path findUser(Tree tree) {
-        int n = tree.acls().contains(LIST) ? Znodes.ROOT : Znodes.NONE;
+        return findUser(tree, Znodes.ROOT);
+    }
+
+    /** Searches only the subtree of the znode {@code top}. */
+    public static Path findUser(Tree tree, int top) {
+        int n = tree.acls().contains(LIST) ? top : Znodes.NONE;
         while (n != Znodes.NONE && !tree.acl(n).equals(LIST)) {
-            n = tree.znodes().nextInSubtree(n, Znodes.ROOT, false);
+            n = tree.znodes().nextInSubtree(n, top, false);
         }
         return n == Znodes.NONE ? null : tree.path(n);
     }

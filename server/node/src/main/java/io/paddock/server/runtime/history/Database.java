@@ -215,11 +215,7 @@ public final class Database {
 
     private HistoryKeeper newKeeper() {
         HistoryKeeper.Options options = new HistoryKeeper.Options(
-                config.ensemble().ensemble(),
-                config.serverId(),
-                !purges(),
-                StorageSettings.snapshots(config),
-                this::recoveryOptions);
+                config.serverId(), !purges(), StorageSettings.snapshots(config), this::recoveryOptions);
         return new HistoryKeeper(
                 options, disk, directories, this::openLog, logThread::runLater, files, space::releaseForSmallFiles);
     }

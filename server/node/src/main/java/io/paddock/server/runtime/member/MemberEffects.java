@@ -210,7 +210,8 @@ final class MemberEffects implements PeerWorld {
 
     @Override
     public void foreignHistory(long leader, long epoch, long ownEpoch) {
-        wrongData.foreignHistory(leader, epoch, ownEpoch);
+        Configuration members = replicaThread.replica().participation().configuration();
+        wrongData.foreignHistory(members.current(), leader, epoch, ownEpoch);
     }
 
     @Override

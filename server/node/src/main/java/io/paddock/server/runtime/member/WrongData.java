@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.replica.PeerWorld;
@@ -31,12 +32,13 @@ final class WrongData {
     }
 
     /** As {@link PeerWorld#foreignHistory}. */
-    void foreignHistory(long leader, long epoch, long ownEpoch) {
+    void foreignHistory(Ensemble members, long leader, long epoch, long ownEpoch) {
         String finding = "this server's data is from epoch " + ownEpoch
                 + ", but the other servers have long followed server " + leader + " in epoch " + epoch
                 + ": the data belongs to another ensemble, or the other servers were restored to older data";
         String next = ".\n  This server exits, because the others would lose their data if it won an election. ";
-        onFailure.failed("paddock-replica", new StorageFailure(finding + next + history.disown(leader, finding), null));
+        onFailure.failed(
+                "paddock-replica", new StorageFailure(finding + next + history.disown(members, leader, finding), null));
         throw new IllegalStateException("this server does not belong to the ensemble");
     }
 

@@ -25,6 +25,7 @@ public final class HighestNumbers {
     private final Tree tree;
     private final byte[] parentPath;
     private final long beforeZxid;
+    private boolean foundRestorePoint;
 
     public HighestNumbers(Tree tree, Path root, long beforeZxid) {
         this.tree = tree;
@@ -32,10 +33,14 @@ public final class HighestNumbers {
         this.beforeZxid = beforeZxid;
     }
 
-    /** Returns the first zxid from the restore point on after which transactions are missing, or {@link #NO_GAP}. */
+    /**
+     * Returns the first zxid from the restore point on after which transactions are missing, or {@link #NO_GAP}. The first source must be the one
+     * that the tree was rebuilt from.
+     */
     public long raiseFrom(HistorySource source) throws IOException {
-        long gapAfter = NO_GAP;
         try (RetainedLogs logs = new RetainedLogs(source)) {
+            foundRestorePoint |= logs.logOf(beforeZxid) >= 0; // Its log may have been purged since the rebuild.
+            long gapAfter = foundRestorePoint ? NO_GAP : beforeZxid;
             for (int log = 0; log <= logs.logOf(Long.MAX_VALUE); log++) {
                 if (!logs.scan(log, Long.MAX_VALUE, this::onChange) && log >= logs.logOf(beforeZxid)) {
                     gapAfter = beforeZxid;

@@ -175,8 +175,8 @@ public final class PastSubtree {
             throw new Unavailable("There was no znode " + root + " before zxid " + Zxid.toHex(beforeZxid)
                     + ". Use the zxid of the first wrong change.");
         }
-        Path withoutAcl = UnknownAcl.findUser(tree);
-        if (withoutAcl != null && root.isPrefixOf(withoutAcl)) {
+        Path withoutAcl = UnknownAcl.findUser(tree, tree.find(root));
+        if (withoutAcl != null) {
             throw unavailable("the snapshot lacks the ACL of " + withoutAcl);
         }
         return tree;

@@ -69,8 +69,11 @@ public final class LogCopy implements Closeable {
     @Override
     public void close() throws IOException {
         if (!finished) {
-            out.close();
-            disk.delete(unfinished);
+            try {
+                out.close();
+            } finally {
+                disk.delete(unfinished);
+            }
         }
     }
 }

@@ -91,7 +91,7 @@ public record DataDirs(Path snapshots, Path logs) {
                 }
             }
         } catch (IOException e) {
-            throw new UnusableDirectory("Unable to create " + what + " " + directory);
+            throw new UnusableDirectory("Unable to create " + what + " " + directory + ": " + e);
         }
     }
 

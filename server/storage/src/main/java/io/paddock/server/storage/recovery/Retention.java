@@ -8,6 +8,7 @@ import io.paddock.server.storage.snapshot.RenamedCopy;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -265,7 +266,7 @@ public final class Retention {
     private List<String> filesIn(Path folder) throws IOException {
         try {
             return disk.list(folder);
-        } catch (NotDirectoryException fileOfSomebody) {
+        } catch (NotDirectoryException | AccessDeniedException notOurs) {
             return List.of();
         }
     }

@@ -47,11 +47,7 @@ public final class SuppliedSnapshot {
         }
         Tree tree = content.tree();
         tree.lastZxid(content.lastProcessedZxid());
-        try {
-            tree.restored();
-        } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot("its znodes do not form a valid tree: " + e.getMessage());
-        }
+        tree.restored();
         io.paddock.common.Path withoutAcl = UnknownAcl.findUser(tree);
         if (withoutAcl != null && !options.trustMissingAcls()) {
             throw new DamagedSnapshot("it lacks the ACL of " + withoutAcl

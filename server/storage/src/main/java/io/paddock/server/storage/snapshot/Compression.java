@@ -1,6 +1,8 @@
 package io.paddock.server.storage.snapshot;
 
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +19,7 @@ public enum Compression {
     SNAPPY(".snappy");
 
     private static final int BUFFER_BYTES = 64 << 10;
+    private static final String TRUNCATED = "the compressed file is truncated";
 
     private final String suffix;
 
@@ -47,11 +50,15 @@ public enum Compression {
     }
 
     InputStream unpacking(InputStream file) throws IOException {
-        return switch (this) {
-            case NONE -> file;
-            case GZ -> new GZIPInputStream(file, BUFFER_BYTES);
-            case SNAPPY -> new SnappyInputStream(file);
-        };
+        try {
+            return switch (this) {
+                case NONE -> file;
+                case GZ -> new Decompressed(new GZIPInputStream(file, BUFFER_BYTES));
+                case SNAPPY -> new Decompressed(new SnappyInputStream(file));
+            };
+        } catch (EOFException e) {
+            throw new DamagedSnapshot(TRUNCATED);
+        }
     }
 
     /**
@@ -65,6 +72,23 @@ public enum Compression {
             case GZ -> new Gzip(file, hurries);
             case SNAPPY -> new SnappyOutputStream(new BufferedOutputStream(file, BUFFER_BYTES));
         };
+    }
+
+    /** Explains an early end of the file. The JDK's exception often has no message. */
+    private static final class Decompressed extends FilterInputStream {
+
+        Decompressed(InputStream decompressor) {
+            super(decompressor);
+        }
+
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            try {
+                return in.read(into, from, length);
+            } catch (EOFException e) {
+                throw new DamagedSnapshot(TRUNCATED);
+            }
+        }
     }
 
     /** To deflate takes ten times as long as all else that a snapshot needs. Blocks that are only stored are gzip too, to every reader. */

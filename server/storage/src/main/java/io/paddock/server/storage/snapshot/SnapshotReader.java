@@ -134,11 +134,7 @@ public final class SnapshotReader {
         new SnapshotNodes(in, acls(in), zxid, finding -> firstLost.compareAndSet(null, finding), sink).passAll();
         in.signature();
         sink.tree.lastZxid(zxid);
-        try {
-            sink.tree.restored();
-        } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot("its znodes do not form a valid tree: " + e.getMessage());
-        }
+        sink.tree.restored();
         if (firstLost.get() != null) {
             LOG.warn(
                     "Missing ACL in the leader's snapshot: {}. This server denies access to such znodes"

@@ -124,6 +124,9 @@ final class DivergedHistory {
             try (InputStream in = new DiskInputStream(disk.read(newest));
                     OutputStream out = new DiskOutputStream(disk.create(target), onProgress)) {
                 in.transferTo(out);
+            } catch (IOException e) {
+                disk.deleteIfExists(target);
+                throw e;
             }
             copies.add(target);
         }

@@ -43,11 +43,7 @@ public final class HistoryKeeper {
      * @param keepReplaced move the files that a leader replaces into a folder, instead of removing them
      */
     public record Options(
-            Ensemble members,
-            long sid,
-            boolean keepReplaced,
-            SnapshotOptions snapshots,
-            Supplier<RecoveryOptions> recovery) {}
+            long sid, boolean keepReplaced, SnapshotOptions snapshots, Supplier<RecoveryOptions> recovery) {}
 
     /** Writes a quarantine marker. */
     private interface QuarantineMarkerWriter {
@@ -145,8 +141,7 @@ public final class HistoryKeeper {
     }
 
     /** The data of this member are not those of its ensemble, and the next start must know that. As {@link #distrust}. */
-    public String disown(long leader, String reason) {
-        Ensemble members = options.members;
+    public String disown(Ensemble members, long leader, String reason) {
         // A leader that is a quorum alone may have started with a new disk. This server may then have the only correct
         // data.
         if (!members.decidesWithout(options.sid) || members.isQuorum(sid -> sid == leader)) {

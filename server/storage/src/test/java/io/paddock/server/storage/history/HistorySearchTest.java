@@ -8,17 +8,22 @@ import static io.paddock.server.storage.history.LogBuilder.set;
 import static io.paddock.server.storage.history.LogBuilder.subtree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FaultyDisk;
 import io.paddock.server.storage.history.HistoryPage.Gap;
 import io.paddock.server.storage.history.ZnodeChange.Mode;
+import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -307,6 +312,53 @@ class HistorySearchTest {
                             "a delete /a/x",
                             "9 create /a/x");
         }
+    }
+
+    @Test
+    void aCorruptSnapshotGivesNeitherPreviousValuesNorEphemerals() throws IOException {
+        files.add(persistent("/a", "old"), ephemeral("/e")).snapshot();
+        files.add(set("/a", "new", 1), new Txn.CloseSession(null)).purge("log.1", "snapshot.0");
+        java.nio.file.Path snapshot = LogBuilder.DIRECTORY.resolve("snapshot.2");
+        files.disk.flip(snapshot, files.disk.size(snapshot) - 6, 1);
+
+        HistoryPage page = search(files.stopped(), "/");
+
+        assertThat(lines(page)).containsExactly("3 setData /a");
+        assertThat(page.warnings()).singleElement().asString().startsWith("Up to zxid 0x4, ");
+    }
+
+    @Test
+    void tooManyEphemeralsForTheMemoryGiveAWarning() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            files.add(ephemeral("/" + i));
+        }
+        files.add(new Txn.CloseSession(null));
+        HistorySource small = files.source(files.zxid, 2_000, bytes -> {});
+
+        assertThat(search(small, "/").warnings()).singleElement().asString().endsWith("Search a smaller subtree.");
+        assertThat(search(small, "/7").warnings()).isEmpty();
+    }
+
+    @Test
+    void anUnreadableLogIsAnErrorAndNotTheEndOfTheHistory() throws IOException {
+        DataDirs directories = files.add(persistent("/a", "")).stopped().directories();
+        IOException denied = new AccessDeniedException("log.1");
+        Disk faulty = FaultyDisk.failing(files.disk, "read", LogBuilder.logOf(1), denied);
+        HistorySource source = new HistorySource(faulty, directories, 1, LogBuilder.MEMORY_BYTES, bytes -> {});
+
+        assertThatThrownBy(() -> search(source, "/")).isSameAs(denied);
+    }
+
+    @Test
+    void theOldestOfVeryManyGapsAreJoined() throws IOException {
+        for (int i = 0; i < 1_003; i++) {
+            files.add(new Txn.Failure(ErrorCode.NO_NODE));
+            files.zxid++;
+        }
+
+        assertThat(search(files.stopped(), "/").gaps())
+                .hasSize(1_000)
+                .startsWith(new Gap(1, 7, "the logs have many gaps in this range"));
     }
 
     private void purge(List<String> names) {

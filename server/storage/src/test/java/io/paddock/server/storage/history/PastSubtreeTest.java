@@ -12,14 +12,17 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
+import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.UnknownAcl;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +159,79 @@ class PastSubtreeTest {
 
         files.disk.flip(LogBuilder.DIRECTORY.resolve("snapshot.6"), 100, 1);
         assertThat(numbersBefore(4, 4)).containsExactly(0, 0);
+    }
+
+    @Test
+    void aMissingAclRefusesTheSubtreeEvenIfAnAncestorLacksItsAclToo() throws Exception {
+        files.add(new Txn.SetAcl(ROOT.parent(), UnknownAcl.LIST, 1), new Txn.SetAcl(ROOT, UnknownAcl.LIST, 1));
+        files.snapshot().add(delete("/p/a"));
+
+        assertThat(dataBefore(6)).isEqualTo("1");
+        assertThatThrownBy(() -> dataBefore(7)).hasMessageContaining("the snapshot lacks the ACL of /p/a.");
+    }
+
+    @Test
+    void aSnapshotInsideAGapMustReachTheEndOfTheGap() throws Exception {
+        files.receive(set("/p/a", "2", 1)).receive(set("/p/a", "3", 2)).add(delete("/p/a"));
+        assertThat(dataBefore(7)).isEqualTo("3");
+
+        files.purge("snapshot.6");
+        assertThatThrownBy(() -> dataBefore(7)).hasMessageContaining("transactions after 0x4 are missing");
+    }
+
+    @Test
+    void aPurgeDuringTheRebuildRefusesTheState() throws Exception {
+        files.roll();
+        files.add(delete("/p/a"));
+
+        assertThatThrownBy(() -> PastSubtree.rebuild(purgingOnRead(1), ROOT, 5))
+                .hasMessageContaining("a log that it needs has just been purged");
+    }
+
+    @Test
+    void aPurgeAfterTheRebuildIsAGapInTheNumbers() throws Exception {
+        files.roll();
+        files.add(draw(90), delete("/p/a")).snapshot().add(delete("/q"));
+        Tree tree = PastSubtree.rebuild(files.stopped(), ROOT, 5);
+
+        assertThat(new HighestNumbers(tree, ROOT, 5).raiseFrom(purgingOnRead(5)))
+                .as("during the scan")
+                .isEqualTo(5);
+        files.purge("log.1", "snapshot.0");
+        assertThat(new HighestNumbers(tree, ROOT, 5).raiseFrom(files.stopped()))
+                .as("before the scan")
+                .isEqualTo(5);
+    }
+
+    @Test
+    void aLaterBackupNeedNotHaveTheRestorePoint() throws Exception {
+        files.snapshot().add(delete("/q"));
+        HighestNumbers numbers = new HighestNumbers(PastSubtree.rebuild(files.stopped(), ROOT, 4), ROOT, 4);
+        numbers.raiseFrom(files.stopped());
+        files.purge("log.1", "snapshot.0");
+
+        assertThat(numbers.raiseFrom(files.stopped())).isEqualTo(HighestNumbers.NO_GAP);
+    }
+
+    @Test
+    void aCorruptFirstTransactionDoesNotProveThatTheLogsAreComplete() throws Exception {
+        files.roll();
+        files.add(delete("/p/a")).purge("snapshot.0");
+        files.disk.flip(LogBuilder.logOf(1), 30, 1);
+        assertThatThrownBy(() -> dataBefore(5)).hasMessageContaining("no intact snapshot is old enough");
+
+        files.write(1, List.of(Records.of(1, 2)));
+        assertThatThrownBy(() -> dataBefore(5)).hasMessageContaining("no intact snapshot is old enough");
+    }
+
+    private HistorySource purgingOnRead(long logZxid) throws IOException {
+        return files.source(files.zxid, LogBuilder.MEMORY_BYTES, bytes -> {
+            try {
+                files.disk.deleteIfExists(LogBuilder.logOf(logZxid));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static Txn draw(int nextSequence) {

@@ -47,4 +47,19 @@ class BackgroundFileWorkTest {
         assertThat(work.done()).isZero();
         assertThat(bounds).containsExactly(0L);
     }
+
+    @Test
+    void uncheckedFailuresKeepTheirType() {
+        BackgroundFileWork bug = new BackgroundFileWork((from, to) -> {
+            throw new IllegalStateException();
+        });
+        BackgroundFileWork noMemory = new BackgroundFileWork((from, to) -> {
+            throw new OutOfMemoryError();
+        });
+        bug.reached(STRIDE);
+        noMemory.reached(STRIDE);
+
+        assertThatThrownBy(bug::await).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(noMemory::await).isInstanceOf(OutOfMemoryError.class);
+    }
 }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.FaultyDisk;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.DamagedData;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -197,6 +200,25 @@ class TailCheckTest {
         tearBatch();
         disk.fileSystem(disk.usedBytes() + 1_600);
         assertThat(repair()).singleElement().asString().contains("The first 100 of 1615 removed bytes");
+    }
+
+    @Test
+    void noCopyIsAttemptedWithoutFreeSpace() throws IOException {
+        tearBatch();
+        disk.fileSystem(disk.usedBytes());
+
+        assertThat(repair()).singleElement().asString().endsWith("not saved: the disk is full");
+        assertThat(follow()).isEqualTo(11);
+    }
+
+    @Test
+    void aToolCanReadALogWithoutAccessToItsDirectoryOrItsMark() {
+        IOException denied = new AccessDeniedException("root's");
+        Disk noListing = FaultyDisk.failing(disk, "list", LOGS, denied);
+        Disk noMark = FaultyDisk.failing(disk, "tryRead", LOGS.resolve(FsyncMark.NAME), denied);
+
+        assertThat(TailCheck.of(noListing, LOG).forcedBytes()).isEqualTo(2566);
+        assertThat(FsyncMark.read(noMark, LOG)).isEqualTo(FsyncMark.NONE);
     }
 
     private List<String> copies() throws IOException {

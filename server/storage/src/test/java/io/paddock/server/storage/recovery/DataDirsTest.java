@@ -114,6 +114,15 @@ class DataDirsTest {
         assertThat(SnapshotFile.list(new FileDisk(), directories.logs())).isEmpty();
     }
 
+    @Test
+    void aFailedCreationGivesItsCause() {
+        Path tooLong = folder.resolve("x".repeat(300));
+
+        assertThatThrownBy(() -> DataDirs.of(tooLong, tooLong).prepare(true))
+                .isInstanceOf(UnusableDirectory.class)
+                .hasMessageContainingAll("Unable to create data directory " + tooLong, "FileSystemException");
+    }
+
     /** Tries to take the lock in a process of its own. */
     public static void main(String[] arguments) {
         Path folder = Path.of(arguments[0]);

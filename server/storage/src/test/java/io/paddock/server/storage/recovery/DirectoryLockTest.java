@@ -61,4 +61,18 @@ class DirectoryLockTest {
                 .isInstanceOf(UnusableDirectory.class)
                 .hasMessageContaining("is in use by another server");
     }
+
+    @Test
+    void aLockFileThatCannotBeOpenedIsNamedAndLeavesNothingLocked() throws IOException {
+        DataDirs directories = new DataDirs(folder, folder.resolve("logs"));
+        Path obstacle = Files.createDirectories(directories.logs().resolve(DirectoryLock.NAME));
+
+        assertThatThrownBy(() -> DirectoryLock.acquire(directories))
+                .isInstanceOf(UnusableDirectory.class)
+                .hasMessageContainingAll("Cannot lock", DirectoryLock.NAME);
+        assertThatThrownBy(() -> DirectoryLock.check(directories)).hasMessageStartingWith("Cannot lock");
+
+        Files.delete(obstacle);
+        DirectoryLock.acquire(directories).close();
+    }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.FaultyDisk;
 import io.paddock.server.storage.LogLines;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.SimDisk.Loss;
@@ -22,6 +24,8 @@ import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** What a member does with data that nobody should believe: hazards H42, H48. */
@@ -219,6 +223,9 @@ class MemberRecoveryTest {
                 .isInstanceOf(DamagedData.class)
                 .hasMessageContainingAll("A log file may have been deleted", "-Dzookeeper.digest.enabled=false");
         assertThat(run(false, false).lastZxid()).isEqualTo(Zxid.of(2, 3));
+        assertThat(run(true, true).lastZxid())
+                .as("if the others can restore it")
+                .isEqualTo(-1);
     }
 
     @Test
@@ -227,6 +234,33 @@ class MemberRecoveryTest {
         quarantine.declare("two");
         disk.crash(Loss.NOTHING_SURVIVES);
         assertThat(quarantine.reason()).isEqualTo("one");
+    }
+
+    @Test
+    void corruptFilesDoNotDisproveADivergence() throws Exception {
+        damage();
+        quarantine.declareDiverged(1, "the trees differ");
+
+        assertThat(run(true).lastZxid()).isEqualTo(-1);
+        assertThat(disk.list(Records.LOGS.resolve("quarantine-1"))).contains("log.1", "snapshot.0");
+    }
+
+    @Test
+    void aMarkerWithACorruptZxidStillQuarantinesTheData() throws Exception {
+        snapshotWithDigest(7);
+        quarantine.declare("The trees differ after 0x?");
+
+        assertThat(run(true).lastZxid()).isEqualTo(-1);
+    }
+
+    @Test
+    void anUnreadableQuarantineFolderIsReported() throws Exception {
+        Path folder = Records.LOGS.resolve("quarantine-1");
+        disk.createDirectories(folder);
+        Disk faulty = FaultyDisk.failing(disk, "list", folder, new AccessDeniedException("root's"));
+
+        assertThat(QuarantineFolders.list(faulty, new DataDirs(Records.LOGS, Records.LOGS)))
+                .containsExactly("version-2/quarantine-1");
     }
 
     private RecoveredState run(boolean othersRestore) throws IOException {

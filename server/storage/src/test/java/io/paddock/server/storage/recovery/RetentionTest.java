@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.FaultyDisk;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
@@ -21,6 +23,9 @@ import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.wire.Proposal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -247,6 +252,32 @@ class RetentionTest {
         assertThat(retention.removable(3)).containsExactly(LOGS.resolve("log.1"));
         assertThat(retention.removableBeyond(3, new PurgeRule(1), 0)).containsExactly(LOGS.resolve("log.1"));
         assertThat(retention.removableForSpace(3, zxid -> false)).hasSize(3);
+    }
+
+    @Test
+    void aReplacedFolderThatCannotBeListedIsSkipped() throws IOException {
+        snapshots(1, 2, 3, 4);
+        Path folder = LOGS.resolve("replaced-1");
+        disk.createDirectories(folder);
+
+        for (IOException failure : List.of(new NotDirectoryException("a file"), new AccessDeniedException("root's"))) {
+            Disk faulty = FaultyDisk.failing(disk, "list", folder, failure);
+            assertThat(new Retention(faulty, SNAPSHOTS, LOGS).removable(3))
+                    .containsExactly(SNAPSHOTS.resolve("snapshot.1"));
+            assertThat(Quarantine.newFolder(faulty, LOGS, "replaced-")).isEqualTo(LOGS.resolve("replaced-2"));
+        }
+    }
+
+    @Test
+    void aSnapshotThatHasJustVanishedTakesNoSpace() throws IOException {
+        snapshots(1, 2);
+        Path gone = SNAPSHOTS.resolve("snapshot.2");
+        Retention retention =
+                new Retention(FaultyDisk.failing(disk, "size", gone, new NoSuchFileException("gone")), SNAPSHOTS, LOGS);
+
+        retention.onWritten(gone);
+
+        assertThat(retention.inventory().totalBytes()).isEqualTo(disk.size(SNAPSHOTS.resolve("snapshot.1")));
     }
 
     private List<String> purge(int keep) throws IOException {

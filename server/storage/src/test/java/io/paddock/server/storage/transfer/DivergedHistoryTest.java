@@ -2,9 +2,11 @@ package io.paddock.server.storage.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.storage.LogLines;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
+import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
@@ -14,6 +16,7 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,43 @@ class DivergedHistoryTest {
         disk.capacity(disk.usedBytes());
         save(4);
         assertThat(disk.list(Records.LOGS)).doesNotContain("paddock.diverged-1-log");
+    }
+
+    @Test
+    void aFailedCopyOfTheSnapshotReturnsItsSpace() throws IOException {
+        long usedBytes = disk.usedBytes();
+        disk.capacity(usedBytes + 100);
+
+        save(2);
+
+        assertThat(disk.usedBytes()).isEqualTo(usedBytes);
+    }
+
+    @Test
+    void aFailedCopyOfALongLogReturnsItsSpace() throws IOException {
+        Records.write(disk, Records.small(), LongStream.range(6, 4_000).toArray());
+        long usedBytes = disk.usedBytes();
+        disk.capacity(usedBytes + 100);
+
+        save(4);
+
+        assertThat(disk.usedBytes()).isEqualTo(usedBytes);
+    }
+
+    @Test
+    void aNearlyFullDiskGetsTheFirstTransactionsAndAWarning() throws IOException {
+        int recordBytes = Records.frame(Records.of(1, 40)).remaining();
+        disk.fileSystem(disk.usedBytes() + 8L * 2 * recordBytes);
+
+        try (LogLines log = new LogLines(DivergedHistory.class)) {
+            save(0);
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("incomplete, because the disk has too little space");
+        }
+        assertThat(disk.size(Records.LOGS.resolve("paddock.diverged-1-log")))
+                .isEqualTo(LogFormat.HEADER_BYTES + 2L * recordBytes);
     }
 
     private void save(long afterZxid) {

@@ -89,6 +89,34 @@ class SnapshotSpoolTest {
         assertThat(disk.list(DIRECTORY)).isEmpty();
     }
 
+    @Test
+    void aFullDiskFailsTheTransferWithAdviceAndLeavesNothing() throws IOException {
+        disk.capacity(1_000);
+
+        assertThatThrownBy(() -> receive(new ByteArrayInputStream(stream)))
+                .hasMessageContainingAll("No space left", "Free space on that disk");
+        assertThat(disk.list(DIRECTORY)).isEmpty();
+    }
+
+    @Test
+    void aWrongSignatureFailsTheTransfer() {
+        stream[stream.length - BEHIND.length - 1]++;
+
+        assertThatThrownBy(() -> receive(new ByteArrayInputStream(stream)))
+                .hasMessageContaining("the signature at byte");
+    }
+
+    @Test
+    void aDiscardedSnapshotLeavesNothingAndCannotBeLoaded() throws IOException {
+        ReceivedSnapshot received = receive(new ByteArrayInputStream(stream));
+
+        received.discard();
+
+        assertThat(disk.list(DIRECTORY)).isEmpty();
+        assertThatThrownBy(() -> received.spool().load(() -> {}))
+                .hasMessageStartingWith("cannot load the leader's snapshot");
+    }
+
     private ReceivedSnapshot receive(InputStream in) throws IOException {
         return SnapshotSpool.intake(disk, DIRECTORY).read(in, 3, ZXID, 1 << 20);
     }

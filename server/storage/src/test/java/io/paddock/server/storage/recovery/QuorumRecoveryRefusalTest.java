@@ -1,0 +1,71 @@
+package io.paddock.server.storage.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.log.Records;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.history.EpochMargin;
+import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.wire.HistoryEnd;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class QuorumRecoveryRefusalTest {
+
+    private static final Ensemble MEMBERS = EnsembleText.read("server.1=a:1:2");
+
+    private final SimDisk disk = Records.disk();
+
+    @Test
+    void aServerWithoutDataCannotBeTheSurvivor() {
+        assertThatThrownBy(this::load).hasMessageContaining("has no data. Recover on another server");
+    }
+
+    @Test
+    void aQuarantinedServerCannotBeTheSurvivor() throws IOException {
+        writeData();
+        new Quarantine(disk, Records.LOGS, Records.LOGS).declare("its data differs");
+
+        assertThatThrownBy(this::load).hasMessageStartingWith("This server's data is quarantined");
+    }
+
+    @Test
+    void aRunningServerWithUnknownDataPreventsTheRecovery() throws IOException {
+        writeData();
+
+        assertThatThrownBy(() -> load().compareWith("zk2", false, null))
+                .hasMessageStartingWith("Cannot compare the data with zk2");
+    }
+
+    @Test
+    void theNewEpochMustFitBetweenThoseOfOtherServersAndTheLimit() throws IOException {
+        writeData();
+        QuorumRecovery recovery = load();
+
+        recovery.compareWith("zk2", false, new HistoryReport(new HistoryEnd(0, -1), 1_000_000, 0));
+        assertThat(recovery.chooseEpoch(MEMBERS, 0, 0)).isGreaterThan(1_000_000);
+
+        recovery.compareWith("zk3", false, new HistoryReport(new HistoryEnd(0, -1), EpochMargin.EPOCH_MAX, 0));
+        assertThatThrownBy(() -> recovery.chooseEpoch(MEMBERS, 0, 0))
+                .hasMessageContaining("but the limit is " + EpochMargin.EPOCH_MAX);
+    }
+
+    private void writeData() throws IOException {
+        Tree tree = new Tree(1);
+        tree.lastZxid(7);
+        try (TreeCapture capture = tree.capture()) {
+            new SnapshotWriter(disk, Records.LOGS, SnapshotOptions.DEFAULTS).write(capture);
+        }
+    }
+
+    private QuorumRecovery load() throws IOException {
+        return new QuorumRecovery(disk, new DataDirs(Records.LOGS, Records.LOGS), RecoveryOptions.defaults(1));
+    }
+}
