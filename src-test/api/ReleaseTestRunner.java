@@ -7,9 +7,12 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.MethodOrdererContext;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -28,8 +31,22 @@ public final class ReleaseTestRunner implements TestExecutionListener {
 
     private final List<String> report = new ArrayList<>();
 
+    /** A test that fails as expected can leave shared state behind, such as an open dialog. So it runs last in its class. */
+    public static final class ExpectedFailuresLast implements MethodOrderer {
+        @Override
+        public void orderMethods(MethodOrdererContext context) {
+            List<String> failing =
+                    List.of(System.getProperty("expectedFailures").split(","));
+            String prefix = context.getTestClass().getSimpleName() + "#";
+            context.getMethodDescriptors()
+                    .sort(Comparator.comparing(
+                            test -> failing.contains(prefix + test.getMethod().getName())));
+        }
+    }
+
     public static void main(String[] arguments) throws IOException {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
+        request.configurationParameter(MethodOrderer.DEFAULT_ORDER_PROPERTY_NAME, ExpectedFailuresLast.class.getName());
         Stream.of(arguments).skip(1).map(DiscoverySelectors::selectClass).forEach(request::selectors);
         ReleaseTestRunner runner = new ReleaseTestRunner();
         LauncherFactory.create().execute(request.build(), runner);
