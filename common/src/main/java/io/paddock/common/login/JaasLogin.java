@@ -184,7 +184,7 @@ public final class JaasLogin {
         throw refusal != null
                 ? refusal
                 : new LoginException("The Kerberos ticket of " + principal() + " expires at "
-                        + (old == null ? null : old.getEndTime())
+                        + old.getEndTime()
                         + " and cannot be renewed: run kinit again, or use a keytab (useKeyTab=true)");
     }
 }

@@ -5,7 +5,6 @@ import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.callback.UnsupportedCallbackException;
-import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.RealmCallback;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -46,8 +45,8 @@ public final class SaslInitiator {
         }
         String host = service.substring(slash + 1, at < 0 ? service.length() : at);
         String name = service.substring(0, slash);
-        SaslClient mechanism = login.as(() ->
-                Sasl.createSaslClient(new String[] {"GSSAPI"}, null, name, host, null, SaslInitiator::answerNothing));
+        SaslClient mechanism =
+                login.as(() -> Sasl.createSaslClient(new String[] {"GSSAPI"}, null, name, host, null, null));
         return new SaslInitiator(login, known(mechanism, "GSSAPI"));
     }
 
@@ -80,14 +79,6 @@ public final class SaslInitiator {
             throw new SaslException("This Java has no SASL mechanism " + name);
         }
         return mechanism;
-    }
-
-    private static void answerNothing(Callback[] callbacks) throws UnsupportedCallbackException {
-        for (Callback callback : callbacks) {
-            if (!(callback instanceof AuthorizeCallback)) {
-                throw new UnsupportedCallbackException(callback);
-            }
-        }
     }
 
     /** What to send first; empty if the server is to speak first. */

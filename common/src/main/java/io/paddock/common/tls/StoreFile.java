@@ -2,8 +2,10 @@ package io.paddock.common.tls;
 
 import io.paddock.common.TextFile;
 import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -237,6 +239,9 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
     }
 
     private static String reason(IOException e) {
+        if (e instanceof AccessDeniedException) {
+            return "permission denied";
+        }
         return e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
     }
 
@@ -256,13 +261,14 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
                     "the password with which the store was made, in " + prefix + "password or " + prefix
                             + "passwordPath");
         }
-        return unreadable(e);
+        return unreadable(
+                content.length == 0 || e instanceof EOFException ? "it is empty or truncated" : e.getMessage());
     }
 
-    private TlsProblem unreadable(Exception e) {
+    private TlsProblem unreadable(String reason) {
         return new TlsProblem(
                 prefix + "location",
-                location + " cannot be read: " + e.getMessage(),
+                location + " cannot be read: " + reason,
                 "an intact store of the type given by its extension or by " + prefix + "type");
     }
 

@@ -122,8 +122,12 @@ public final class SaslExchange {
         }
 
         private String complaint(JaasLogin login, SaslException refused) {
-            if (user == null || login.isKerberos()) {
+            if (user == null) {
                 return SaslFailure.reason(refused);
+            } else if (login.isKerberos()) {
+                // The ticket was valid. Only quorum authentication refuses a principal after that.
+                return "principal " + SaslFailure.shown(user) + " is not a server of this ensemble; expected"
+                        + " name/host@REALM with the host of a server.N line (see kerberos.canonicalizeHostNames)";
             }
             String shown = "user " + SaslFailure.shown(user);
             return users.containsKey(user)

@@ -23,6 +23,7 @@ import io.paddock.server.auth.ClientSaslSession;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.connection.SaslStepResult;
 import io.paddock.server.session.pipeline.Authenticator;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -116,8 +117,10 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
                             link.peer().getAddress(),
                             ClientTls.certificates(context),
                             identities)
-                    .thenApply(
-                            decision -> step(decision.outcome() == Decision.Outcome.ACCEPTED, decision.identities()));
+                    .thenCompose(decision -> decision.outcome() == Decision.Outcome.CLOSED
+                            ? CompletableFuture.failedFuture(new IOException("the provider cannot decide now"))
+                            : CompletableFuture.completedFuture(
+                                    step(decision.outcome() == Decision.Outcome.ACCEPTED, decision.identities())));
         }
         Authenticator.Verdict verdict = service.authenticator().authenticate(auth.scheme(), auth.auth(), identities);
         return CompletableFuture.completedFuture(step(verdict.accepted(), verdict.identities()));

@@ -2,13 +2,17 @@ package io.paddock.server.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.access.Decision;
 import io.paddock.server.auth.provider.AuthProvider;
 import io.paddock.server.auth.provider.AuthRequest;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProviderRunnerTest {
@@ -47,6 +51,55 @@ class ProviderRunnerTest {
         } finally {
             finish.release(calls);
             runner.stop();
+        }
+    }
+
+    @Test
+    void tooManyIdsGiveTheClientNoIdentity() {
+        List<String> ids = IntStream.rangeClosed(0, AuthPackets.IDENTITIES_BYTES_MAX / 1_000)
+                .mapToObj(i -> i + "x".repeat(1_000))
+                .toList();
+        ProviderRunner runner = new ProviderRunner(
+                new FixedProvider(ids, () -> {}), "fixed", 60_000, getClass().getClassLoader());
+        try {
+            assertThat(runner.authenticate(new byte[0], InetAddress.getLoopbackAddress(), List.of(), List.of())
+                            .join())
+                    .isEqualTo(Decision.refused(List.of()));
+            assertThat(runner.failures()).isOne();
+        } finally {
+            runner.stop();
+        }
+    }
+
+    @Test
+    void aProviderThatHangsInStopIsInterruptedAndLeftBehind() {
+        Semaphore finish = new Semaphore(0);
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        Runnable hang = () -> {
+            finish.acquireUninterruptibly();
+            interrupted.complete(Thread.interrupted());
+        };
+
+        ProviderRunner.stop(new FixedProvider(List.of(), hang), 1);
+
+        finish.release();
+        assertThat(interrupted.join()).isTrue();
+    }
+
+    private record FixedProvider(List<String> ids, Runnable onStop) implements AuthProvider {
+        @Override
+        public String scheme() {
+            return "fixed";
+        }
+
+        @Override
+        public List<String> authenticate(AuthRequest request) {
+            return ids;
+        }
+
+        @Override
+        public void stop() {
+            onStop.run();
         }
     }
 }

@@ -37,6 +37,7 @@ class TlsConfigTest {
                 "ciphersuites=NONE",
                 "clientAuth=perhaps",
                 "crl=yes",
+                "sslProvider=GnuTLS",
                 "context.supplier.class=a.Missing"
             })
     void anInvalidValueIsNamedWithItsKey(String line) throws IOException {
@@ -105,6 +106,20 @@ class TlsConfigTest {
         assertThat(read("ssl.keyStore.location=a\\u0000b.jks").problems()).anySatisfy(problem -> {
             assertThat(problem.severity().refuses()).isTrue();
             assertThat(problem.sentence()).contains("Invalid file name", "ssl.keyStore.location=");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ssl.authProvider=custom, No auth provider configured",
+        "ssl.x509.clientCertIdSanExtractMatcherGroupIndex=1, has no group 1"
+    })
+    void aMistakeThatWouldChangeTheIdentityOfClientsIsRefused(String line, String reason) throws IOException {
+        ConfigResult result =
+                read(WORKING, "ssl.x509.clientCertIdType=SAN", "ssl.x509.clientCertIdSanMatchType=2", line);
+        assertThat(result.problems()).anySatisfy(problem -> {
+            assertThat(problem.severity().refuses()).isTrue();
+            assertThat(problem.sentence()).contains(line, reason);
         });
     }
 }

@@ -9,6 +9,7 @@ import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.peerport.authentication.AuthPacket.Status;
 import io.paddock.server.peerport.transport.Collected;
 import io.paddock.server.peerport.transport.Dialler;
+import java.util.function.Consumer;
 
 /**
  * Authenticates this server on an outgoing connection, and then removes itself from the pipeline (quorum protocol,
@@ -25,6 +26,9 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
     /** Null until it is made. Used by one thread after the other. */
     private SaslInitiator talk;
 
+    /** A step is in flight. TLS still delivers the records that it has read, and they may belong to the next handler. */
+    private boolean stepping;
+
     private boolean done;
 
     /** The host is that of the other server, as the configuration writes it. */
@@ -38,7 +42,7 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        helpers.take(
+        step(
                 () -> {
                     talk = logins.dial(host);
                     return talk.first();
@@ -46,6 +50,16 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
                 token -> {
                     send(token);
                     ctx.channel().config().setAutoRead(true);
+                });
+    }
+
+    private void step(SaslStepRunner.Step<byte[]> step, Consumer<byte[]> onToken) {
+        stepping = true;
+        helpers.take(
+                step,
+                token -> {
+                    stepping = false;
+                    onToken.accept(token);
                 },
                 this::fail);
     }
@@ -63,7 +77,7 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         try {
-            AuthPacket packet = AuthPacket.tryRead(in);
+            AuthPacket packet = stepping ? null : AuthPacket.tryRead(in);
             if (packet != null) {
                 ctx.channel().config().setAutoRead(false); // It waits for the answer, or for whoever comes next.
                 onPacket(packet);
@@ -79,17 +93,14 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
         } else if (talk.isComplete()) {
             finish(packet.status(), null);
         } else {
-            helpers.take(
-                    () -> talk.answer(packet.token()),
-                    token -> {
-                        if (packet.status() == Status.SUCCESS) {
-                            finish(packet.status(), token);
-                        } else {
-                            send(token);
-                            context.channel().config().setAutoRead(true);
-                        }
-                    },
-                    this::fail);
+            step(() -> talk.answer(packet.token()), token -> {
+                if (packet.status() == Status.SUCCESS) {
+                    finish(packet.status(), token);
+                } else {
+                    send(token);
+                    context.channel().config().setAutoRead(true);
+                }
+            });
         }
     }
 

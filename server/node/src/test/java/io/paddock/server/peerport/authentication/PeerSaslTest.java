@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.paddock.common.login.JaasSection;
 import io.paddock.common.wire.MalformedRecord;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.QuorumFixture;
+import io.paddock.server.auth.AuthSetupFailure;
 import io.paddock.server.auth.PeerSaslService;
 import io.paddock.server.config.PeerSaslConfig;
+import io.paddock.server.election.Greeting;
 import io.paddock.server.peerport.LinkBench;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.peerport.RawPeer;
@@ -170,5 +174,37 @@ class PeerSaslTest {
         ByteBuf status =
                 Unpooled.buffer().writeLong(AuthPacket.MAGIC).writeInt(7).writeInt(0);
         assertThatThrownBy(() -> AuthPacket.tryRead(status)).hasMessageContaining("status 7");
+    }
+
+    @Test
+    void aMalformedPacketIsRefusedEvenIfSaslIsOptional() throws IOException {
+        peers.logins(1, logins("Right", false)).started(1, one);
+        byte[] error = ByteBufUtil.getBytes(new AuthPacket(Status.ERROR, null).toBytes());
+        byte[] greeting = new Greeting(3, List.of("127.0.0.1:1")).toBytes();
+
+        try (RawPeer other = RawPeer.dial(peers.electionPort(1))) {
+            other.send(new WireOutput()
+                    .raw(greeting)
+                    .int64(AuthPacket.MAGIC)
+                    .int32(7)
+                    .int32(0)
+                    .toByteArray());
+            assertThat(other.read(error.length)).isEqualTo(error);
+            assertThat(other.awaitEnd()).isTrue();
+        }
+        assertThat(one.all(Told.Reachable.class)).isEmpty();
+    }
+
+    @Test
+    void aMissingSectionOrFileStopsTheStart() {
+        assertThatThrownBy(() -> logins("Absent", true))
+                .isInstanceOf(AuthSetupFailure.class)
+                .hasMessageContainingAll("'Absent'", "jaas.conf", "quorum.auth.learner.saslLoginContext");
+
+        System.clearProperty(JaasSection.FILE_PROPERTY);
+        Configuration.setConfiguration(null);
+        assertThatThrownBy(() -> logins("Right", true))
+                .isInstanceOf(AuthSetupFailure.class)
+                .hasMessageContainingAll("'QuorumServer'", JaasSection.FILE_PROPERTY + " is not set");
     }
 }

@@ -7,6 +7,7 @@ import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.policy.Policy;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,5 +74,14 @@ class PolicyFileTest {
         live.refresh();
         assertThat(live.state().policy().isEnforced()).isFalse();
         assertThat(live.state().error()).isNull();
+    }
+
+    @Test
+    void anOversizedFileIsRefused() throws IOException {
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(32 << 20);
+        }
+        assertThatThrownBy(() -> PolicyFile.read(file, SCHEMES))
+                .hasMessageContainingAll(file.toString(), "it is larger than");
     }
 }

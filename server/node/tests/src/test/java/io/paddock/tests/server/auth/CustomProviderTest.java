@@ -8,6 +8,8 @@ import io.paddock.client.Client;
 import io.paddock.client.Tls;
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.server.admin.AdminConnection;
 import io.paddock.server.auth.ProviderCheck;
 import io.paddock.server.auth.ProviderCheck.Verdict;
 import io.paddock.server.auth.provider.AuthProvider;
@@ -24,6 +26,11 @@ import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -313,5 +320,34 @@ class CustomProviderTest {
         assertThat(ProviderCheck.of(new TreeMap<>(keys), getClass().getClassLoader()))
                 .extracting(ProviderCheck::verdict)
                 .containsExactly(Verdict.MISSING, Verdict.CUSTOM, Verdict.BUILT_IN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"super, 403, only from a super user", "'', 401, rejected the credentials", "down, 503, try again later"
+    })
+    void anAdminRequestTellsAProviderOutageFromARejection(String credentials, int status, String reason)
+            throws IOException {
+        try (AdminConnection connection = new AdminConnection()) {
+            connection.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()), null, 60_000);
+            connection.authenticate("scripted", credentials.getBytes(UTF_8));
+            assertThat(connection.send(new AdminRequest(false, "sessions"))).isEqualTo(status);
+            assertThat(new String(connection.readAllBytes(), UTF_8)).contains(reason);
+        }
+    }
+
+    @Test
+    void aBrokenClassOrServiceFileStopsTheStart(@TempDir Path jar) throws IOException {
+        Files.writeString(jar.resolve("Broken.class"), "not a class");
+        Path services = Files.createDirectories(jar.resolve("META-INF/services"));
+        Files.writeString(services.resolve(AuthProvider.class.getName()), "\ufeff" + Unregistered.class.getName());
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader())) {
+            List<ProviderCheck> checks =
+                    ProviderCheck.of(new TreeMap<>(Map.of("1", "Broken", "2", Unregistered.class.getName())), loader);
+
+            assertThat(checks).allMatch(check -> check.verdict().refusesStart());
+            assertThat(checks.get(0).problem()).contains("Java cannot load the class");
+            assertThat(checks.get(1).problem()).contains("without a byte order mark");
+        }
     }
 }

@@ -123,6 +123,9 @@ class PolicyOfServerTest {
                 RawClient client = server.client()) {
             String fingerprint = PolicyStatus.parse(ask(server, "peer")).fingerprint();
             assertThat(access(server, "")).contains("[\"connect\"]");
+            assertThat(access(server, "identity=ip:192.0.2.1&action=read&path=/zookeeper/config"))
+                    .contains("\"allowed\":false", "\"network\"");
+            assertThat(access(server, "identity=ip:10.0.0.1&action=connect")).contains("\"allowed\":true");
 
             Files.writeString(file, "mode enforce\n");
             Eventually.eventually(LIMIT, () -> {

@@ -62,6 +62,7 @@ class AccessTest {
                 .startsWith("3 ")
                 .contains("grants nothing");
         assertThat(paddock("access --draft --app a=ip:host")).startsWith("2 ");
+        assertThat(paddock("access --draft --json")).startsWith("2 ").contains("excludes --explain and --json");
         String draft = paddock("access --draft");
         assertThat(draft).startsWith("0 mode audit");
 

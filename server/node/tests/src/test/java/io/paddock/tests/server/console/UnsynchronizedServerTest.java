@@ -1,0 +1,52 @@
+package io.paddock.tests.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.AccessList;
+import io.paddock.server.embedded.Configuration;
+import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The open root of a server's empty tree says nothing about the ensemble's ACLs. */
+class UnsynchronizedServerTest {
+
+    @Test
+    void onlyTheSuperUserReadsTheSessionJournal(@TempDir Path data) throws Exception {
+        Files.writeString(data.resolve("myid"), "1");
+        int port = FreePorts.one();
+        Configuration configuration = new Configuration()
+                .withoutSystemProperties()
+                .dataDir(data)
+                .set("clientPort", Integer.toString(FreePorts.one()))
+                .set("initLimit", "10")
+                .set("syncLimit", "5")
+                .set("admin.enableServer", "true")
+                .set("admin.serverPort", Integer.toString(port))
+                .set("DigestAuthenticationProvider.superDigest", AccessList.digestId("super", "secret"));
+        for (int id = 1; id <= 3; id++) {
+            configuration.set("server." + id, "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
+        }
+        try (EmbeddedServer server = EmbeddedServer.start(configuration)) {
+            Eventually.eventually(
+                    Duration.ofSeconds(20),
+                    () -> assertThat(journal(port, "digest super:secret")).startsWith("HTTP/1.1 200 "));
+
+            assertThat(server.isServing()).isFalse();
+            assertThat(journal(port, "digest super:wrong"))
+                    .startsWith("HTTP/1.1 503 ")
+                    .contains("cannot check the ACL of /");
+            assertThat(journal(port, "x509")).startsWith("HTTP/1.1 401 ");
+        }
+    }
+
+    private static String journal(int port, String credentials) throws IOException {
+        return ConsoleServer.http(port, "GET /commands/session_journal?ids=0x1", "Authorization: " + credentials);
+    }
+}
