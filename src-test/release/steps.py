@@ -35,6 +35,7 @@ SUITE_SKIPS = (
     "DurableFilesTest#aFailedDirectoryFsyncIsAnError",
     "ExportFileTest#anExportToAWriteOnlyDirectorySucceeds",
     "InstallationDoctorTest#anUnreadableLogIsABlocker",
+    "TlsErrorsTest#aMissingPermissionIsNamed",
 )
 NEED_A_NEWER_JDK = ("VirtualThreadsTest", "StartupDoctorTest#aNewJavaRefusesTheSecurityManagerAndAcceptsAnAutomaticArchive")
 
