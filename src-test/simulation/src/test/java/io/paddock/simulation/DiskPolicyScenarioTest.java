@@ -9,9 +9,12 @@ import static io.paddock.simulation.BulkWriter.Mode.LEAK;
 import static io.paddock.simulation.BulkWriter.Mode.OVERWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
 import io.paddock.server.space.DiskLevel;
@@ -32,6 +35,7 @@ class DiskPolicyScenarioTest {
     private static final long KB = 1 << 10;
     private static final long DISK_BYTES = 1_536 * KB;
     private static final int RETAIN = 3;
+    private static final int EPHEMERAL = 1;
 
     private Stage stage;
     private ClientStage clients;
@@ -419,6 +423,28 @@ class DiskPolicyScenarioTest {
         disk.leaveFree(200 * KB);
         stage.pass(12_000);
         assertThat(snapshots()).hasSize(1);
+    }
+
+    @Test
+    void aSessionCannotResumeWhileItsExpiryWaitsForSpace() {
+        startOneServer(0);
+        ClientSession late = clients.connect(1, 2_000);
+        for (int i = 0; i < 25; i++) { // The expiry lists these paths, so it is larger than the reserve file.
+            Path path = Path.of("/" + "e".repeat(8_000) + i);
+            late.send(new Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, EPHEMERAL, 0));
+            clients.settle();
+        }
+        late.disconnect();
+        disk.leaveFree(0);
+        stage.pass(3_000);
+        assertThat(clients.world().workload().wasExpiryProposed(late.id())).isFalse();
+
+        late.connect(server, 0);
+        stage.pass(300);
+        assertThat(late.isEstablished()).isFalse();
+
+        disk.removeForeignFile();
+        stage.await("the client learns of the expiry", late::isExpired);
     }
 
     @Test

@@ -59,6 +59,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -116,8 +117,11 @@ final class SimProcess implements PeerWorld {
     /** As of the last tick, as in {@code ReplicaThread}. */
     private SpaceUsage space;
 
-    /** The limits under which the leader judged the proposal that waits for disk space; null without one. */
-    private SpaceChecker.Limits heldUnder;
+    /** What the leader knew when it gave a proposal its zxid. That decision is final, even if the proposal then waits for disk space. */
+    private record Decision(SpaceChecker.Limits limits, long localMs, Map<Long, Long> touchedMs) {}
+
+    /** The decision about the proposal that waits for disk space; null without one. */
+    private Decision held;
 
     private boolean memoryRots;
     private boolean restoresSnapshot;
@@ -568,13 +572,13 @@ final class SimProcess implements PeerWorld {
         world.witness().carriesOut(world.workload().committed().onProposed(proposal.txn(), leads()));
         if (leads() && clientPort != null) {
             SpaceChecker.Limits limits = limitsOfNextProposal();
-            heldUnder = null;
             world.workload().committed().space().onProposed(header.zxid(), limits);
         }
         if (header.type() == OpCode.RECONFIG) {
             byte[] members = ((Txn.SetData) proposal.txn().txn()).data();
             world.witness().changes(header.zxid(), EnsembleText.read(new String(members, StandardCharsets.UTF_8)));
         }
+        held = null;
         GhostNode node =
                 world.witness().appended(peer, ghosts.logged(), proposal.zxid(), header.timeMs(), proposal.payload());
         if (header.type() == OpCode.CREATE_SESSION) {
@@ -586,12 +590,15 @@ final class SimProcess implements PeerWorld {
     }
 
     void onProposalHeld() {
-        heldUnder = limitsOfNextProposal();
+        if (held == null) {
+            trace(() -> "holds a proposal until it has disk space");
+            held = new Decision(limitsOfNextProposal(), clock.localMs(), Map.copyOf(touchedMs));
+        }
     }
 
     private SpaceChecker.Limits limitsOfNextProposal() {
-        return heldUnder != null
-                ? heldUnder
+        return held != null
+                ? held.limits()
                 : new SpaceChecker.Limits(
                         replica.role().capacity(),
                         peer.space().options(),
@@ -656,16 +663,18 @@ final class SimProcess implements PeerWorld {
     }
 
     private void expires(long sessionId) {
-        long heardMs = touchedMs.getOrDefault(sessionId, leadsSinceMs); // A new leader gives each its full time.
+        long decidedMs = held == null ? clock.localMs() : held.localMs();
+        Map<Long, Long> knownMs = held == null ? touchedMs : held.touchedMs();
+        long heardMs = knownMs.getOrDefault(sessionId, leadsSinceMs); // A new leader gives each its full time.
         long nowMs = world.agenda().nowMs();
         long silentMs = (long) ((clock.localMs() - heardMs) / clock.rate());
         world.workload().expires(sessionId, nowMs, nowMs - silentMs);
         Integer timeoutMs = replica.tree().sessions().get(sessionId);
-        if (timeoutMs != null && clock.localMs() - heardMs < timeoutMs) {
+        if (timeoutMs != null && decidedMs - heardMs < timeoutMs) {
             throw new Broken(
                     "S12",
-                    peer + " expires a session that it heard " + (clock.localMs() - heardMs)
-                            + " ms ago, with a timeout of " + timeoutMs);
+                    peer + " expires a session that it heard " + (decidedMs - heardMs) + " ms ago, with a timeout of "
+                            + timeoutMs);
         }
     }
 
@@ -704,7 +713,7 @@ final class SimProcess implements PeerWorld {
             clientPort.periods().onTransition(replica, from, to, clock.localMs());
         }
         touchedMs.clear();
-        heldUnder = null;
+        held = null;
         leadsSinceMs = clock.localMs();
         if (to instanceof Establishing && !(from instanceof Establishing) && luck.chance(peer.eagerSnapshot())) {
             driver.flushAppends();
