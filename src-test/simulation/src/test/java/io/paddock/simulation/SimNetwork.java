@@ -3,6 +3,7 @@ package io.paddock.simulation;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.election.Notification;
+import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
 final class SimNetwork {
 
     private static final long DIAL_TIMEOUT_MS = 300;
-    /** More than this on one way at once means that somebody does not stop to send. */
+    /** More packets in one direction, in addition to those of a DIFF, mean that a server sends without end. */
     private static final int UNDERWAY_MAX = 5_000;
 
     /** From one peer to another. */
@@ -41,6 +42,9 @@ final class SimNetwork {
         private final long to;
         private final ArrayDeque<Parcel> underway = new ArrayDeque<>();
         private long lastArrivalMs;
+        private boolean sentNewLeader;
+        private long diffEnd;
+        private int diffPackets;
 
         Pipe(Link link, long from, long to) {
             this.link = link;
@@ -48,9 +52,16 @@ final class SimNetwork {
             this.to = to;
         }
 
-        void send(Parcel parcel) {
-            underway.add(parcel);
-            if (underway.size() > UNDERWAY_MAX) {
+        void send(QuorumPacket packet, SimSnapshot stream) {
+            WireOutput out = new WireOutput();
+            packet.write(out);
+            underway.add(new Parcel(out.toByteArray(), stream));
+            sentNewLeader |= packet.type() == PacketType.NEW_LEADER;
+            if (!sentNewLeader && packet.type() == PacketType.PROPOSAL && packet.zxid() > diffEnd) {
+                diffEnd = packet.zxid();
+                diffPackets += 2; // The proposal and its commit.
+            }
+            if (underway.size() > UNDERWAY_MAX + diffPackets) {
                 throw new Broken("L8", underway.size() + " packets are on the way from " + from + " to " + to);
             }
             count(from, to);
@@ -293,9 +304,7 @@ final class SimNetwork {
             }
             return;
         }
-        WireOutput out = new WireOutput();
-        packet.write(out);
-        link.from(from).send(new Parcel(out.toByteArray(), stream));
+        link.from(from).send(packet, stream);
     }
 
     /** One end closes. What it has sent before still arrives, and then the other end learns of it. */

@@ -48,7 +48,7 @@ final class SimStorage {
 
     private static final long HANG_STEP_MS = 20;
 
-    /** Here all of its packets are on the way at once, and L8 counts them. */
+    /** Much smaller than in production, so that a short run also exceeds it. */
     static final long DIFF_BYTES_MAX = 60_000;
 
     /** Something to do. */

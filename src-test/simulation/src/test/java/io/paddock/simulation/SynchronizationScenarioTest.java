@@ -112,6 +112,27 @@ class SynchronizationScenarioTest {
         assertThat(back.replicaRole()).isSameAs(follows);
     }
 
+    /** L8: the leader sends a DIFF from memory at once, with two packets for each transaction. */
+    @Test
+    void aFollowerCatchesUpOnThousandsOfTransactionsWithoutASnapshot() {
+        Stage stage = new Stage(
+                new Simulation(7, Members.majority(3, 0), 0, Variant.USUAL, ServerOptions.SHIPPED, Trace.Told.THE_END));
+        stage.boot(1, 2, 3);
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        Probe probe = stage.session(leader);
+        stage.pass(20);
+        SimPeer follower = stage.peer(leader.sid() == 1 ? 2 : 1);
+        follower.kill("to miss transactions");
+        for (int i = 0; i < 2_600; i++) {
+            stage.done(probe.create("/" + i));
+        }
+        stage.boot(follower.sid());
+        Tree own = follower.tree();
+        stage.leaderOf(1, 2, 3);
+        assertThat(follower.tree()).isSameAs(own);
+        assertThat(stage.has(follower, "/2599")).isTrue();
+    }
+
     /** H8, H10: synchronization is interrupted after each single change of the disk; the server always comes back. */
     @Test
     void aSynchronizationMayBeInterruptedAnywhere() {
