@@ -153,10 +153,7 @@ class DiskFillTest {
                 for (SmallDisk disk : disks) {
                     disk.fillUpTo(0);
                 }
-                eventually(
-                        SOON,
-                        () -> assertThat(DiskLeak.tryCreate(ensemble.server(3).port(), true))
-                                .isEqualTo(DiskLeak.REFUSED));
+                keepFullUntilEphemeralsAreRefused(ensemble.server(3));
                 leak.deleteAll();
             }
             for (long sid : ensemble.sids()) {
@@ -164,7 +161,7 @@ class DiskFillTest {
                 disks.get((int) sid - 1).fillUpTo(0);
             }
             ensemble.start(SOON);
-            assertThat(DiskLeak.tryCreate(ensemble.server(1).port(), true)).isEqualTo(DiskLeak.REFUSED);
+            keepFullUntilEphemeralsAreRefused(ensemble.server(1));
             for (SmallDisk disk : disks) {
                 disk.clear();
             }
@@ -173,6 +170,16 @@ class DiskFillTest {
                     () -> assertThat(DiskLeak.tryCreate(ensemble.server(1).port(), false))
                             .isZero());
         }
+    }
+
+    /** A server may purge after its disk was filled. That frees enough space for small ephemeral znodes. */
+    private void keepFullUntilEphemeralsAreRefused(ServerProcess server) {
+        eventually(SOON, () -> {
+            for (SmallDisk disk : disks) {
+                disk.fillUpTo(MB / 4);
+            }
+            assertThat(DiskLeak.tryCreate(server.port(), true)).isEqualTo(DiskLeak.REFUSED);
+        });
     }
 
     /** After the deletes, every server serves the small tree and accepts growth, and the small disks are mostly free. */
