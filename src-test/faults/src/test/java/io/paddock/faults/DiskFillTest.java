@@ -161,6 +161,7 @@ class DiskFillTest {
                 disks.get((int) sid - 1).fillUpTo(0);
             }
             ensemble.start(SOON);
+            assertThat(DiskLeak.tryCreate(ensemble.server(1).port(), false)).isEqualTo(DiskLeak.REFUSED);
             keepFullUntilEphemeralsAreRefused(ensemble.server(1));
             for (SmallDisk disk : disks) {
                 disk.clear();
