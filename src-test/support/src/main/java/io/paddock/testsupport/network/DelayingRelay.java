@@ -53,8 +53,11 @@ final class DelayingRelay implements AutoCloseable {
         TimeUnit.NANOSECONDS.sleep(roundTripNanos); // The handshake of TCP.
         try {
             Socket called = dial();
-            carry(caller, called);
-            carry(called, caller);
+            Direction outward = deliverTo(called);
+            Direction back = deliverTo(caller);
+            start(() -> back.takeFrom(called));
+            outward.takeGreetingFrom(caller);
+            outward.takeFrom(caller);
         } catch (IOException refused) {
             caller.close();
         }
@@ -73,12 +76,12 @@ final class DelayingRelay implements AutoCloseable {
         }
     }
 
-    private void carry(Socket from, Socket to) throws IOException {
+    private Direction deliverTo(Socket to) throws IOException {
         to.setTcpNoDelay(true);
         Direction direction =
                 new Direction(roundTripNanos / 2, () -> Math.max(near.nanosUntilBack(), far.nanosUntilBack()));
-        start(() -> direction.takeFrom(from));
         start(() -> direction.handTo(to));
+        return direction;
     }
 
     private static void start(Task task) {

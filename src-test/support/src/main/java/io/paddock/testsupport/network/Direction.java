@@ -42,6 +42,20 @@ final class Direction {
         this.nanosUntilOpen = nanosUntilOpen;
     }
 
+    /** Call before {@link #takeFrom}, for the side that has opened the connection. */
+    void takeGreetingFrom(Socket sender) {
+        try {
+            send(ElectionGreeting.readWithoutAddress(sender.getInputStream()));
+        } catch (IOException ended) {
+            // The next read finds the end of the stream too.
+        }
+    }
+
+    private void send(byte[] bytes) {
+        window.acquireUninterruptibly(bytes.length);
+        onTheWay.add(new Piece(bytes));
+    }
+
     /** Until that socket ends. */
     void takeFrom(Socket sender) {
         byte[] buffer = new byte[PIECE_BYTES];
@@ -49,8 +63,7 @@ final class Direction {
             for (int count = sender.getInputStream().read(buffer);
                     count > 0;
                     count = sender.getInputStream().read(buffer)) {
-                window.acquireUninterruptibly(count);
-                onTheWay.add(new Piece(Arrays.copyOf(buffer, count)));
+                send(Arrays.copyOf(buffer, count));
             }
         } catch (IOException reset) {
             // An end like any other.

@@ -9,7 +9,8 @@ import java.util.Map;
 
 /**
  * A high-latency network: the servers connect through relays in this process. The relays delay bytes and lose none, so
- * TCP's congestion control has no effect. Owned by one thread.
+ * TCP's congestion control has no effect. With TLS, election connections may bypass the relays, because {@link
+ * ElectionGreeting} cannot read them. Owned by one thread.
  */
 public final class HighLatencyNetwork implements Network, AutoCloseable {
 
