@@ -168,7 +168,8 @@ class RenderingTest(unittest.TestCase):
         self.assertTrue(selects({"app": "paddock", "team": "no"}, template["metadata"]))
         self.assertIn(EVERYTHING["extraEnv"][0], spec["containers"][0]["env"])
         self.assertIn(EVERYTHING["extraVolumeMounts"][0], spec["containers"][0]["volumeMounts"])
-        self.assertEqual([volume["secret"]["secretName"] for volume in spec["volumes"] if "secret" in volume], ["123", "456", "jaas"])
+        secrets = [volume["secret"]["secretName"] for volume in spec["volumes"] if "secret" in volume]
+        self.assertEqual(secrets, ["123", "456", "paddock-access-policy", "jaas"])
         self.assertEqual(spec["initContainers"][1:], EVERYTHING["initContainers"])
         self.assertEqual(spec["serviceAccountName"], objects["ServiceAccount/paddock"]["metadata"]["name"])
         self.assertEqual(spec["containers"][0]["imagePullPolicy"], "Never")
