@@ -47,7 +47,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The date of the release, which all files in jars and packages get. A fixed date makes the build reproducible. -->
-    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The slow tests have these tags. The profiles of the same names run them, and so does "named-tests". -->
     <excludedGroups>long,extended</excludedGroups>
