@@ -8,7 +8,9 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +36,7 @@ class DiskFillTest {
     private static final int SMALL_MB = 24;
     private static final int LARGE_MB = 256;
     private static final Duration SOON = Duration.ofSeconds(30);
+    private static final String LEFT_THE_QUORUM = "this server's disk has no space for more transactions";
 
     @TempDir
     private Path directory;
@@ -104,27 +107,107 @@ class DiskFillTest {
         }
     }
 
-    @Test
-    void ensembleSurvivesWhenAllDisksFill() throws IOException {
+    /**
+     * The leader accepts writes while a quorum has disk space (decision 0033). Servers take snapshots and purge at different moments, so one
+     * server may leave the quorum even if the disks are equal. The test then deletes that server's data, because the other two form the quorum.
+     */
+    @ParameterizedTest(name = "the disk of server 3 fills first: {0}")
+    @ValueSource(booleans = {false, true})
+    void ensembleSurvivesWhenAllDisksFill(boolean thirdFillsFirst) throws IOException {
         try (TestEnsemble ensemble = ensemble(SMALL_MB, SMALL_MB, SMALL_MB);
                 DiskLeak leak = new DiskLeak(ensemble.server(3).port(), 10_000)) {
-            leak.overwrite(4 * SMALL_MB * MB);
-            assertThat(leak.grow(2 * SMALL_MB * MB)).isTrue();
-            leak.retry(100_000);
-            leak.overwrite(SMALL_MB * MB);
+            if (thirdFillsFirst) {
+                disk(3).fillUpTo(SMALL_MB * MB / 3);
+            }
+            try {
+                fill(leak);
+            } catch (EOFException | SocketException disconnected) {
+                if (!ensemble.server(3).log().contains(LEFT_THE_QUORUM)) {
+                    throw disconnected;
+                }
+                leak.moveTo(ensemble.server(1).port());
+                fill(leak);
+            }
 
-            long wiped = ensemble.leader() == 1 ? 2 : 1;
+            long wiped = eventually(SOON, () -> followerToWipe(ensemble));
+            if (wiped == 3) {
+                leak.moveTo(ensemble.server(1).port());
+            }
             ensemble.server(wiped).kill();
-            try (Stream<Path> files =
-                    Files.list(disks.get((int) wiped - 1).directory().resolve("version-2"))) {
+            try (Stream<Path> files = Files.list(disk(wiped).directory().resolve("version-2"))) {
                 for (Path file : files.toList()) {
                     Files.delete(file);
                 }
+            }
+            if (thirdFillsFirst) {
+                assertThat(wiped).isEqualTo(3);
+                assertThat(ensemble.server(3).log()).contains(LEFT_THE_QUORUM);
+                disk(3).clear();
             }
             ensemble.server(wiped).begin();
             ensemble.awaitServing(SOON);
             assertRecovers(leak, servers(ensemble));
         }
+    }
+
+    @Test
+    void followerRejoinsAfterDeletesWhenAllDisksFill() throws IOException {
+        try (TestEnsemble ensemble = ensemble(SMALL_MB, SMALL_MB / 3, SMALL_MB);
+                DiskLeak leak = new DiskLeak(ensemble.server(3).port(), 10_000)) {
+            fill(leak);
+            eventually(SOON, () -> assertThat(ensemble.mode(2)).isNull());
+            assertThat(ensemble.server(2).log()).contains(LEFT_THE_QUORUM);
+            assertRecovers(leak, servers(ensemble));
+        }
+    }
+
+    @Test
+    void leaderWithALargeDiskDoesNotOverrunItsOnlyFollower() throws IOException {
+        try (TestEnsemble ensemble = ensemble(SMALL_MB, LARGE_MB, LARGE_MB);
+                DiskLeak leak = new DiskLeak(ensemble.server(3).port(), 40_000)) {
+            ensemble.server(2).kill();
+            fill(leak);
+            assertThat(ensemble.server(1).log()).doesNotContain(LEFT_THE_QUORUM);
+            assertRecovers(leak, List.of(ensemble.server(1), ensemble.server(3)));
+        }
+    }
+
+    private static void fill(DiskLeak leak) throws IOException {
+        leak.overwrite(4 * SMALL_MB * MB);
+        assertThat(leak.grow(2 * SMALL_MB * MB)).isTrue();
+        leak.retry(100_000);
+        leak.overwrite(SMALL_MB * MB);
+    }
+
+    /** Returns the follower that ran out of space, or else the one with less free space. Fails until the other follower has caught up. */
+    private long followerToWipe(TestEnsemble ensemble) throws IOException {
+        long leader = ensemble.leader();
+        assertThat(leader).as("the leader").isPositive();
+        List<String> zxid = zxidLine(ensemble.server(leader));
+        long first = leader == 1 ? 2 : 1;
+        long second = leader == 3 ? 2 : 3;
+        boolean firstIsCurrent = zxidLine(ensemble.server(first)).equals(zxid);
+        boolean secondIsCurrent = zxidLine(ensemble.server(second)).equals(zxid);
+        assertThat(!zxid.isEmpty() && (firstIsCurrent || secondIsCurrent))
+                .as("a quorum serves")
+                .isTrue();
+        if (firstIsCurrent && secondIsCurrent) {
+            return freeBytes(disk(first)) < freeBytes(disk(second)) ? first : second;
+        }
+        long behind = firstIsCurrent ? second : first;
+        assertThat(ensemble.mode(behind))
+                .as("the mode of a follower that is behind")
+                .isNull();
+        assertThat(ensemble.server(behind).log()).contains(LEFT_THE_QUORUM);
+        return behind;
+    }
+
+    /** Returns the Zxid line of srvr, or an empty list if the server does not serve. */
+    private static List<String> zxidLine(ServerProcess server) throws IOException {
+        return server.ask("srvr")
+                .lines()
+                .filter(line -> line.startsWith("Zxid:"))
+                .toList();
     }
 
     @ParameterizedTest(name = "server {0} has the small disk, and server 3 leads")
@@ -158,7 +241,7 @@ class DiskFillTest {
             }
             for (long sid : ensemble.sids()) {
                 ensemble.server(sid).kill();
-                disks.get((int) sid - 1).fillUpTo(0);
+                disk(sid).fillUpTo(0);
             }
             ensemble.start(SOON);
             assertThat(DiskLeak.tryCreate(ensemble.server(1).port(), false)).isEqualTo(DiskLeak.REFUSED);
@@ -197,13 +280,18 @@ class DiskFillTest {
         for (SmallDisk disk : disks) {
             long totalBytes = disk.directory().toFile().getTotalSpace();
             if (totalBytes < LARGE_MB * MB) {
-                eventually(
-                        SOON,
-                        () -> assertThat(disk.directory().toFile().getUsableSpace())
-                                .isGreaterThan(totalBytes * 3 / 4));
+                eventually(SOON, () -> assertThat(freeBytes(disk)).isGreaterThan(totalBytes * 3 / 4));
             }
         }
         leak.assertLockIsHeld();
+    }
+
+    private SmallDisk disk(long sid) {
+        return disks.get((int) sid - 1);
+    }
+
+    private static long freeBytes(SmallDisk disk) {
+        return disk.directory().toFile().getUsableSpace();
     }
 
     private ServerSetup on(SmallDisk disk) {

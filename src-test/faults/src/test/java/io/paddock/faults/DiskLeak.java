@@ -24,11 +24,11 @@ final class DiskLeak implements AutoCloseable {
 
     private static final int EPHEMERAL = 1;
 
-    private final int port;
-    private final RawClient client;
     private final RawClient.Session holder;
     private final byte[] value;
     private final int window;
+    private int port;
+    private RawClient client;
     private int created;
 
     DiskLeak(int port, int valueBytes) throws IOException {
@@ -46,6 +46,14 @@ final class DiskLeak implements AutoCloseable {
         client.connect(Requests.connectNew(SESSION_TIMEOUT_MS));
         assertThat(client.call(Op.CREATE, Requests.create("/leak", value, 0)).err())
                 .isZero();
+    }
+
+    /** Continues on another server, with a new session for the writes. The lock keeps its session. */
+    void moveTo(int otherPort) throws IOException {
+        client.close();
+        port = otherPort;
+        client = RawClient.open(port);
+        client.connect(Requests.connectNew(SESSION_TIMEOUT_MS));
     }
 
     /** Creates znodes until one is refused, or until that many bytes of values are sent. Returns whether one was refused. */

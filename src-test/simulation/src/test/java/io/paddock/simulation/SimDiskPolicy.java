@@ -5,6 +5,7 @@ import static io.paddock.simulation.SimStorage.DIRECTORY;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.LogLimit;
 import io.paddock.server.storage.SimDisk;
@@ -230,9 +231,10 @@ final class SimDiskPolicy implements DiskEffects {
         machine.onMeasured(space.budget().queuedBytes());
         onReplica(replica -> {
             replica.limitLog(new ObservedBudget());
+            Capacity before = replica.space().own();
             replica.limitUncommitted(uncommittedBytes);
-            if (replica.space().own().disk() != peer.space().capacity().disk()) {
-                replica.onDiskLevel(peer.space().capacity().disk());
+            replica.onDiskLevel(peer.space().capacity().disk());
+            if (!replica.space().own().equals(before)) {
                 replica.onTick();
             }
             if (!changes.isUnderWay()) {

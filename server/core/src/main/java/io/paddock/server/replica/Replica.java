@@ -264,7 +264,8 @@ public final class Replica {
 
     /** Sets the level of this server's own disk. It takes effect with the next tick. */
     public void onDiskLevel(DiskLevel level) {
-        capacity.set(new Capacity(capacity.get().treeBytes(), level));
+        capacity.set(
+                new Capacity(capacity.get().treeBytes(), level, capacity.get().windowBytes()));
     }
 
     /** As a leader, this server proposes only what that limit allows. */
@@ -272,9 +273,13 @@ public final class Replica {
         capacity.limitLog(limit);
     }
 
-    /** Lowers a leader's limit on uncommitted transactions below the one from the memory budget, or lifts it back. */
+    /**
+     * Lowers a leader's limit on uncommitted transactions below the one from the memory budget, or lifts it back. A follower reports the limit to
+     * its leader with the next tick.
+     */
     public void limitUncommitted(long bytes) {
         history.limitOutstanding(Math.min(bytes, uncommittedBytesMax));
+        capacity.setWindow(bytes);
     }
 
     /** The log is on disk up to and including this zxid. */

@@ -5,17 +5,23 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * What a server, or a whole ensemble, can store. On the wire: int64 treeBytes, int32 disk level.
+ * What a server, or a whole ensemble, can store. On the wire: int64 treeBytes, int32 disk level. The window is optional, so each packet
+ * appends it at its end.
  *
  * @param treeBytes the limit on the tree's estimated heap, or {@link #NO_LIMIT}
+ * @param windowBytes how much a server's disk can take before the next acknowledgement, or {@link #NO_LIMIT}; an ensemble has no window
  */
-public record Capacity(long treeBytes, DiskLevel disk) {
+public record Capacity(long treeBytes, DiskLevel disk, long windowBytes) {
 
     public static final long NO_LIMIT = Long.MAX_VALUE;
     public static final Capacity UNLIMITED = new Capacity(NO_LIMIT, DiskLevel.NORMAL);
     public static final int BYTES = Long.BYTES + Integer.BYTES;
 
     private static final DiskLevel[] LEVELS = DiskLevel.values();
+
+    public Capacity(long treeBytes, DiskLevel disk) {
+        this(treeBytes, disk, NO_LIMIT);
+    }
 
     /** Throws {@link MalformedRecord}. A level that a later release has added counts as the worst one. */
     public static Capacity read(WireInput in) {
@@ -30,6 +36,22 @@ public record Capacity(long treeBytes, DiskLevel disk) {
     @SuppressWarnings("EnumOrdinal") // See DiskLevel.
     public void write(WireOutput out) {
         out.int64(treeBytes).int32(disk.ordinal());
+    }
+
+    public boolean hasWindow() {
+        return windowBytes != NO_LIMIT;
+    }
+
+    /** Returns this capacity with the window that follows in the input. A window that is missing or not positive is no limit. */
+    public Capacity readWindow(WireInput in) {
+        long bytes = in.remaining() >= Long.BYTES ? in.int64() : 0;
+        return new Capacity(treeBytes, disk, bytes > 0 ? bytes : NO_LIMIT);
+    }
+
+    public void writeWindow(WireOutput out) {
+        if (hasWindow()) {
+            out.int64(windowBytes);
+        }
     }
 
     /** The heap above the limit that small ephemeral znodes may use. */

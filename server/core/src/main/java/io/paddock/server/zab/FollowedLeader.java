@@ -125,11 +125,22 @@ final class FollowedLeader {
             effects.unlink(link, why);
             return new Looking(why, true);
         }
+        reportCapacity(effects);
+        return silence.onTick(nowMs, effects);
+    }
+
+    private void onCapacity(QuorumPacket packet, EnsembleEffects effects) {
+        capacity = CapacityPacket.read(packet);
+        if (self.capacity().get().hasWindow()) { // The leader's window may date from before the synchronization.
+            reportCapacity(effects);
+        }
+    }
+
+    private void reportCapacity(EnsembleEffects effects) {
         if (capacity != null && !self.capacity().get().equals(reported)) {
             reported = self.capacity().get();
             effects.send(link, CapacityPacket.of(reported));
         }
-        return silence.onTick(nowMs, effects);
     }
 
     void onPing(QuorumPacket ping, long nowMs, EnsembleEffects effects) {
@@ -146,7 +157,7 @@ final class FollowedLeader {
     void onPacket(QuorumPacket packet, EnsembleEffects effects) {
         switch (packet.type()) {
             case SYNC, REVALIDATE, REQUEST -> clients.onAnswered(packet);
-            case CAPACITY -> capacity = CapacityPacket.read(packet);
+            case CAPACITY -> onCapacity(packet, effects);
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
             case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "for a server in sync");
             default -> {} // Specification, quorum protocol 7.2: what is not known is passed over.

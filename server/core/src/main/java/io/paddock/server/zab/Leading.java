@@ -117,12 +117,14 @@ public final class Leading implements EnsembleRole {
     /**
      * Whether more should be proposed before something is committed. Every outstanding proposal may wait in each link, and a link that holds too
      * much is closed (hazard H47). So without this limit a burst of large writes would cost the leader all its followers. Proposals must also not
-     * run too far ahead of the leader's disk or of a voter that catches up, and they wait while a quorum with more disk space may form.
+     * run too far ahead of the leader's disk, of a quorum's free space or of a voter that catches up, and they wait while a quorum with more disk
+     * space may form.
      */
     public boolean hasRoom() {
         return !history.hasTooMuchOutstanding()
                 && !history.lag().holdsWritesBack()
                 && !self.capacity().log().awaitsMeasurement()
+                && !learners.capacity().awaitsFollowers(capacity.get().disk())
                 && catchUps.allowsWrite()
                 && !capacity.isWaiting();
     }
@@ -307,6 +309,10 @@ public final class Leading implements EnsembleRole {
             if (!learners.awaitsConfirmedLeader(learner, nowMs)) {
                 learners.tryServe(learner, nowMs, effects);
             }
+        }
+        if (learners.capacity().hasWindows()) {
+            // A learner reports only after this packet, and its disk could fill before the next tick.
+            learners.announceCapacity(capacity.get(), effects);
         }
     }
 

@@ -77,7 +77,7 @@ public final class Broadcast {
         QuorumPacket packet = QuorumPacket.of(PacketType.PROPOSAL, proposal.zxid(), proposal.payload());
         for (Learner learner : learners.all()) {
             if (forwardsTo(learner)) {
-                learner.proposed(proposal.zxid(), nowMs);
+                learner.proposed(proposal.zxid(), proposal.bytes(), nowMs);
                 effects.send(learner.link(), packet);
             }
         }

@@ -24,6 +24,9 @@ public final class EnsembleCapacity {
     private final Learners learners;
     private final Map<Long, Capacity> reports = new HashMap<>();
 
+    /** Whether any report has a window. Every request checks this, so it is cached. */
+    private boolean hasWindows;
+
     EnsembleCapacity(Self self, Learners learners) {
         this.self = self;
         this.learners = learners;
@@ -37,6 +40,32 @@ public final class EnsembleCapacity {
     public void onReport(long sid, Capacity report) {
         reports.keySet().removeIf(other -> !self.quorums().isVoter(other) && learners.anybody(other) == null);
         reports.put(sid, report == null ? Capacity.UNLIMITED : report);
+        hasWindows = reports.values().stream().anyMatch(Capacity::hasWindow);
+    }
+
+    public boolean hasWindows() {
+        return hasWindows;
+    }
+
+    /**
+     * Whether another proposal could overrun the disks of every quorum. A follower's report is only as recent as its acknowledgements.
+     * If a needed follower ran out of space, no leader would remain to commit the deletes that let it rejoin.
+     *
+     * @param enforced the level by which the leader accepts requests; it may be older than the reports
+     */
+    public boolean awaitsFollowers(DiskLevel enforced) {
+        if (!hasWindows) {
+            return false;
+        }
+        // If no quorum receives proposals, an oracle may let the leader commit alone.
+        return !self.quorums().isQuorum(sid -> sid == self.sid() || (isSynchronized(sid) && takesMore(sid, enforced)))
+                && self.quorums().isQuorum(sid -> sid == self.sid() || learners.isForwardedTo(sid));
+    }
+
+    private boolean takesMore(long sid, DiskLevel enforced) {
+        Capacity report = of(sid);
+        return (report.disk() != DiskLevel.DELETES_ONLY || enforced == DiskLevel.DELETES_ONLY)
+                && learners.follower(sid).unacknowledgedBytes() < report.windowBytes();
     }
 
     Capacity decide() {

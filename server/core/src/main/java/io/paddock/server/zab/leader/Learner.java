@@ -63,6 +63,8 @@ public final class Learner {
     /** When it last acknowledged something, or had nothing to acknowledge. */
     private long ackMovedMs;
 
+    private final UnacknowledgedBytes unacknowledged = new UnacknowledgedBytes();
+
     private long lastHeardMs;
     /** Since then, while the leader ran and this one might have left it early. */
     private long silentMs;
@@ -130,7 +132,8 @@ public final class Learner {
         ackMovedMs = nowMs;
     }
 
-    public void proposed(long zxid, long nowMs) {
+    public void proposed(long zxid, long bytes, long nowMs) {
+        unacknowledged.onSent(zxid, bytes);
         if (acked >= sent) {
             ackMovedMs = nowMs;
         }
@@ -141,7 +144,13 @@ public final class Learner {
         if (zxid > acked && zxid <= sent) {
             acked = zxid;
             ackMovedMs = nowMs;
+            unacknowledged.onAcknowledged(zxid);
         }
+    }
+
+    /** An upper bound, without the transactions of the synchronization. */
+    long unacknowledgedBytes() {
+        return acked >= sent ? 0 : unacknowledged.get();
     }
 
     public void heard(long nowMs) {

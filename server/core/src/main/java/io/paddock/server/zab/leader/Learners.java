@@ -131,6 +131,11 @@ public final class Learners {
         return self.oracle().deciders(quorums, isForwardedTo);
     }
 
+    /** Whether that follower receives new proposals. */
+    boolean isForwardedTo(long sid) {
+        return isForwardedTo.test(sid);
+    }
+
     /** Whether the learner of that link follows, and the two decide alone. */
     boolean isQuorumWith(long link) {
         return deciders(self.quorums())

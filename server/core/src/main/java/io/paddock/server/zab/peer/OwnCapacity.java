@@ -6,6 +6,9 @@ import io.paddock.server.space.LogLimit;
 /** What this server can store. Its roles report it to the leader. Owned by the replica thread. */
 public final class OwnCapacity {
 
+    /** A disk with a larger window needs no protection. */
+    private static final long WINDOW_BYTES_MAX = 128 << 20;
+
     private Capacity capacity = Capacity.UNLIMITED;
     private LogLimit log = LogLimit.NONE;
 
@@ -15,6 +18,12 @@ public final class OwnCapacity {
 
     public void set(Capacity next) {
         capacity = next;
+    }
+
+    /** Rounds down to a power of two, so that few measurements cause a report. */
+    public void setWindow(long bytes) {
+        long windowBytes = bytes < WINDOW_BYTES_MAX ? Long.highestOneBit(bytes) : Capacity.NO_LIMIT;
+        capacity = new Capacity(capacity.treeBytes(), capacity.disk(), windowBytes);
     }
 
     public LogLimit log() {

@@ -13,13 +13,15 @@ public final class CapacityPacket {
     private CapacityPacket() {}
 
     public static QuorumPacket of(Capacity capacity) {
-        WireOutput out = new WireOutput(Capacity.BYTES);
+        WireOutput out = new WireOutput(Capacity.BYTES + Long.BYTES);
         capacity.write(out);
+        capacity.writeWindow(out);
         return QuorumPacket.of(PacketType.CAPACITY, 0, out.toByteArray());
     }
 
     /** Throws {@link io.paddock.common.wire.MalformedRecord}. */
     public static Capacity read(QuorumPacket packet) {
-        return Capacity.read(new WireInput(packet.data() == null ? new byte[0] : packet.data()));
+        WireInput in = new WireInput(packet.data() == null ? new byte[0] : packet.data());
+        return Capacity.read(in).readWindow(in);
     }
 }

@@ -7,7 +7,7 @@ import io.paddock.server.space.Capacity;
 /**
  * Who a learner is: sid int64, protocolVersion int32, configVersion int64 (of its current configuration). Ours add int32 {@value
  * #OURS}, which leaders of other makes pass over: such a learner follows into the next epoch by the link that it has ({@code NextEpoch}).
- * Behind that may stand applied int64, then int32 flags, its capacity, and logPartBytes int64.
+ * Behind that may stand applied int64, then int32 flags, its capacity, logPartBytes int64, and the capacity's window.
  *
  * @param applied the end of what its tree shows; it is sent TRUNC for what it has too much behind that. Who tells it also commits by {@code
  *     LeaderAcks}. {@link #UNTOLD} of other makes, and of releases of ours that do neither
@@ -41,7 +41,7 @@ public record LearnerInfo(
     private static final int UNVERIFIED = 2;
     private static final int EXPIRING = 4;
     private static final int DIVERGED = 8;
-    private static final int BYTES = 44 + Capacity.BYTES;
+    private static final int BYTES = 52 + Capacity.BYTES;
 
     public LearnerInfo(
             long sid,
@@ -77,7 +77,7 @@ public record LearnerInfo(
                 ours,
                 applied,
                 (flags & TRANSFER) != 0,
-                capacity,
+                capacity == null ? null : capacity.readWindow(in),
                 (flags & UNVERIFIED) != 0,
                 logPartBytes,
                 (flags & EXPIRING) != 0,
@@ -102,8 +102,9 @@ public record LearnerInfo(
             if (capacity != null) {
                 capacity.write(out);
             }
-            if (capacity != null && logPartBytes > 0) {
+            if (capacity != null && (logPartBytes > 0 || capacity.hasWindow())) {
                 out.int64(logPartBytes);
+                capacity.writeWindow(out);
             }
         }
         return out.toByteArray();

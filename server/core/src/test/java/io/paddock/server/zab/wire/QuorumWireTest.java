@@ -166,6 +166,24 @@ class QuorumWireTest {
                 .isInstanceOf(MalformedRecord.class);
     }
 
+    @Test
+    void theWindowEndsBothPackets() {
+        Capacity plain = WITH_CAPACITY.capacity();
+        Capacity windowed = new Capacity(plain.treeBytes(), plain.disk(), 7);
+        LearnerInfo info = new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, true, 4, true, windowed);
+        HexFormat hex = HexFormat.of();
+        String capacity = hex.formatHex(CapacityPacket.of(plain).data());
+
+        assertThat(hex.formatHex(info.toBytes()))
+                .isEqualTo(hex.formatHex(WITH_CAPACITY.toBytes()) + "0000000000000000" + "0000000000000007");
+        assertThat(LearnerInfo.read(info.toBytes())).isEqualTo(info);
+        assertThat(hex.formatHex(CapacityPacket.of(windowed).data())).isEqualTo(capacity + "0000000000000007");
+        assertThat(readCapacity(capacity + "0000000000000007")).isEqualTo(windowed);
+        for (String none : List.of("07", "0000000000000000", "ffffffffffffffff")) {
+            assertThat(readCapacity(capacity + none)).as(none).isEqualTo(plain);
+        }
+    }
+
     private static Capacity readCapacity(String hex) {
         return CapacityPacket.read(
                 QuorumPacket.of(PacketType.CAPACITY, 0, HexFormat.of().parseHex(hex)));

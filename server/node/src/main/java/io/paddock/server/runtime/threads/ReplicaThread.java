@@ -185,15 +185,16 @@ public final class ReplicaThread {
     }
 
     /**
-     * Applies a measurement of this server's disk. A new level takes effect at once, because a small disk can fill between two ticks. Owner only.
+     * Applies a measurement of this server's disk. A change takes effect at once, because a small disk can fill between two ticks. Owner only.
      *
-     * @param uncommittedBytes the most that this server should have in flight as the leader
+     * @param uncommittedBytes the most that should be in flight to this disk
      */
     public void onDiskSpace(DiskLevel level, long uncommittedBytes) {
         Replica replica = replica();
+        Capacity before = replica.space().own();
         replica.limitUncommitted(uncommittedBytes);
-        if (replica.space().own().disk() != level) {
-            replica.onDiskLevel(level);
+        replica.onDiskLevel(level);
+        if (!replica.space().own().equals(before)) {
             replica.onTick();
             space = replica.space();
         }

@@ -52,6 +52,7 @@ public final class DiskPolicy {
     private long holdEndMs;
     private long nextLowWarningMs = Long.MIN_VALUE;
     private long nextRefusalWarningMs = Long.MIN_VALUE;
+    private long nextExhaustedWarningMs = Long.MIN_VALUE;
 
     /**
      * Creates the policy.
@@ -197,11 +198,13 @@ public final class DiskPolicy {
                 freeBytes - limits.reserveBytes(),
                 measured.data().freeBytes() - measured.data().reserveBytes());
         nextCheckBytes = appendedBytes + Math.max(STRIDE_BYTES_MIN, Math.min(STRIDE_BYTES_MAX, aboveReserve / 16));
-        long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - limits.floorBytes());
+        // A snapshot may begin before the writes in flight arrive, so its space is not spare.
+        long neededBytes = limits.floorBytes() + (space.isShared() ? space.snapshotBytes() : 0);
+        long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - neededBytes);
         space.budget().waitAt(nextCheckBytes + Math.max(0, spareBytes / 4));
         space.budget().onMeasured(freeBytes, limits);
-        if (space.budget().takeExhausted() && nowMs >= nextRefusalWarningMs) {
-            nextRefusalWarningMs = nowMs + REFUSAL_WARNING_INTERVAL_MS;
+        if (space.budget().takeExhausted() && nowMs >= nextExhaustedWarningMs) {
+            nextExhaustedWarningMs = nowMs + REFUSAL_WARNING_INTERVAL_MS;
             LOG.warn(
                     "No disk space for the next transaction: {}. This server keeps the rest for its next start, so deletes and"
                             + " connects wait too. Run bin/zkCleanup.sh --keep-one, remove other files or enlarge the disk."

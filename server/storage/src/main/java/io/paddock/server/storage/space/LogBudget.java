@@ -23,7 +23,8 @@ public final class LogBudget implements LogLimit {
     private volatile long fullAtBytes = Long.MAX_VALUE;
 
     private volatile long waitAtBytes = Long.MAX_VALUE;
-    private volatile boolean exhausted;
+    /** What the last transaction that did not fit would have needed, or 0. */
+    private volatile long refusedBytes;
 
     /** Any remaining space beyond this is slack. */
     private volatile long neededBytes = Long.MAX_VALUE;
@@ -74,19 +75,20 @@ public final class LogBudget implements LogLimit {
         return fullAtBytes - acceptedBytes.get() - otherBytes.get();
     }
 
-    /** Whether a transaction did not fit since the last call. */
+    /** Whether a transaction did not fit since the last call, and still would not. */
     boolean takeExhausted() {
-        boolean was = exhausted;
-        exhausted = false;
-        return was;
+        long bytes = refusedBytes;
+        refusedBytes = 0;
+        return bytes > 0 && bytes > remainingBytes();
     }
 
     @Override
     public boolean fits(long payloadBytes) {
-        if (payloadBytes + LogFormat.FRAME_BYTES + DiskSpace.RESTART_BYTES <= remainingBytes()) {
+        long bytes = payloadBytes + LogFormat.FRAME_BYTES + DiskSpace.RESTART_BYTES;
+        if (bytes <= remainingBytes()) {
             return true;
         }
-        exhausted = true;
+        refusedBytes = bytes;
         return false;
     }
 
