@@ -221,6 +221,42 @@ class ElectionScenarioTest {
         }
     }
 
+    /** H31: the old leader has the best vote, and its voters stop waiting for it at different times. */
+    @Test
+    void aLeaderWithAStalledQuorumPortIsReplacedAfterOneInitLimit() {
+        ZabOptions options = ZabOptions.of(2_000, 10, 5);
+        for (int seed = 0; seed < 50; seed++) {
+            Stage stage = new Stage(new Simulation(seed, 3, 0, options, Trace.Told.THE_END));
+            stage.boot(1, 2);
+            stage.leaderOf(1, 2);
+            stage.boot(3);
+            Probe probe = stage.session(stage.leaderOf(1, 2, 3));
+            stage.pass(500 + seed * 13L);
+            stage.simulation().world().network().stallQuorumPort(2);
+            probe.create("/orphan");
+            boolean replaced = stage.simulation()
+                    .runUntil(
+                            2 * options.initLimitMs(),
+                            () -> stage.peer(1).leads() || stage.peer(3).leads());
+            assertThat(replaced).as("seed %d", seed).isTrue();
+        }
+    }
+
+    /** H31: a long backoff would only extend the outage if the others have no quorum without this server. */
+    @Test
+    void aServerThatTheQuorumNeedsVotesSoonAfterItsInitLimit() {
+        Stage stage = new Stage(3, 0, ZabOptions.of(2_000, 10, 5));
+        stage.simulation().world().network().stallQuorumPort(2);
+        stage.boot(1, 2);
+        stage.await("it is elected", stage.peer(2)::listens);
+        stage.pass(19_000);
+        stage.await("it gives up", () -> !stage.peer(2).listens());
+        stage.mend();
+        long mendedMs = stage.nowMs();
+        stage.leaderOf(1, 2);
+        assertThat(stage.nowMs() - mendedMs).isLessThan(3_000);
+    }
+
     /** H36: three of five servers read a new file while two still decide by the old one. They do not lead against them. */
     @Test
     void aNewConfigurationDoesNotDecideAgainstTheOldOne() {

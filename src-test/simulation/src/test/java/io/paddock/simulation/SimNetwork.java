@@ -77,7 +77,7 @@ final class SimNetwork {
             if (underway.isEmpty() || link.broken) {
                 return;
             }
-            if (isCut(from, to)) {
+            if (isCut(from, to) || stalled.contains(link.there.to)) {
                 link.worksSinceMs = agenda.nowMs();
                 lastArrivalMs = agenda.nowMs() + 20;
                 agenda.at(lastArrivalMs, this::arrive);
@@ -116,6 +116,7 @@ final class SimNetwork {
     private final TreeMap<Long, Way> closedBehindCut = new TreeMap<>();
 
     private final TreeSet<Way> blocked = new TreeSet<>();
+    private final TreeSet<Long> stalled = new TreeSet<>();
     /** Names that a server cannot resolve (true), or resolves to an old address (false). */
     private final TreeMap<Way, Boolean> wrongNames = new TreeMap<>();
 
@@ -191,7 +192,13 @@ final class SimNetwork {
         blocked.add(new Way(from, to));
     }
 
+    /** A proxy accepts connections to this server's quorum port and forwards nothing. The election port still works. */
+    void stallQuorumPort(long sid) {
+        stalled.add(sid);
+    }
+
     void mend() {
+        stalled.clear();
         cut.clear();
         blocked.clear();
     }
@@ -280,6 +287,10 @@ final class SimNetwork {
             if (failsAtOnce != null) {
                 agenda.after(
                         failsAtOnce ? 0 : DIAL_TIMEOUT_MS, () -> peers.get(from).dialFailed());
+            } else if (stalled.contains(to)) {
+                Link link = new Link(++lastLink, from, to);
+                links.put(link.number, link);
+                peers.get(from).linked(link.number, to);
             } else if (isCut(from, to) || isCut(to, from) || blocked.contains(new Way(from, to))) {
                 agenda.after(DIAL_TIMEOUT_MS, () -> peers.get(from).dialFailed());
             } else if (!listens.test(acceptor)) {

@@ -53,6 +53,8 @@ public final class Participation {
     private static final long PAUSE_MS_MAX = 2_000;
     /** Even half of it outlasts the pauses of the other servers, so that they meet without this one (hazard H31). */
     private static final long ELECTED_PAUSE_MS_MAX = 6_000;
+    /** In units of {@link ZabOptions#joinSilenceMs}. Even half of it outlasts a voter that waits briefly for this server (hazard H31). */
+    private static final int UNREACHED_PAUSE_SILENCES = 6;
     /** In a row: from here on an attempt is a single dial, and the pause after a quick failure a third of a second or more. */
     private static final int FAILURES_OFTEN = 5;
 
@@ -88,7 +90,7 @@ public final class Participation {
 
     /** How often this server was elected in vain since it last served. */
     private long failuresAsLeader;
-    /** The last leader that this server has left for its silence while joining it, since this server last served. */
+    /** The last leader that this server has left for its silence while joining it, since this server last served or waited a full {@code initLimit}. */
     private long silentLeader = Looking.NOBODY;
 
     /** In which it leads or follows. */
@@ -438,12 +440,15 @@ public final class Participation {
 
     /** Only the first silent leader is left early, because all disks may be equally slow. */
     private Discovering.Wait waitFor(long leader) {
-        Set<Long> absent = election.absent();
-        if (silentLeader == Looking.NOBODY
-                && self.quorums().isQuorum(voter -> voter != leader && !absent.contains(voter))) {
+        if (silentLeader == Looking.NOBODY && hasQuorumWithout(leader)) {
             return Discovering.Wait.BRIEFLY;
         }
         return leader == silentLeader ? Discovering.Wait.PATIENTLY : Discovering.Wait.UNTIL_ABANDONED;
+    }
+
+    private boolean hasQuorumWithout(long sid) {
+        Set<Long> absent = election.absent();
+        return self.quorums().isQuorum(voter -> voter != sid && !absent.contains(voter));
     }
 
     private final class ElectionView implements Promises.Election {
@@ -505,7 +510,8 @@ public final class Participation {
                 election.onNotFollowed();
             }
             if (looking.silent() != Looking.NOBODY) {
-                silentLeader = last.serves() ? Looking.NOBODY : looking.silent();
+                boolean waitedInFull = last instanceof Discovering discovering && discovering.hasUsedInitLimit(nowMs);
+                silentLeader = last.serves() || waitedInFull ? Looking.NOBODY : looking.silent();
                 election.onReachable(looking.silent(), false, nowMs, this::send); // Its vote is not waited for.
             }
         } else if (next.serves()) {
@@ -525,9 +531,14 @@ public final class Participation {
     }
 
     private long pauseMsAfter(EnsembleRole failed) {
-        if (failed instanceof Establishing) {
+        if (failed instanceof Establishing establishing) {
             long limitMs = Math.min(ELECTED_PAUSE_MS_MAX, PAUSE_MS_MAX * failuresAsLeader);
-            return Math.min(limitMs, ELECTED_PAUSE_MS_MIN << failures);
+            long pauseMs = Math.min(limitMs, ELECTED_PAUSE_MS_MIN << failures);
+            if (establishing.hasTimedOutWithoutQuorum(nowMs) && hasQuorumWithout(self.sid())) {
+                ZabOptions zab = self.options();
+                return Math.max(pauseMs, Math.min(zab.initLimitMs(), UNREACHED_PAUSE_SILENCES * zab.joinSilenceMs()));
+            }
+            return pauseMs;
         } else if (failed instanceof Discovering discovering && discovering.hasTakenLong(nowMs)) {
             return PAUSE_MS_MIN; // The attempt itself limits the rate, and the next election may need this vote.
         }

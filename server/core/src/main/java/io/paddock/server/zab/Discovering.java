@@ -128,6 +128,10 @@ public final class Discovering implements EnsembleRole {
         return this;
     }
 
+    public boolean hasUsedInitLimit(long nowMs) {
+        return nowMs >= giveUpMs;
+    }
+
     /** Whether this attempt has used up its dials, or the time for them. */
     public boolean hasTakenLong(long nowMs) {
         return dials == DIALS_MAX || nowMs - begunMs >= DIALLING_MS_MAX;
@@ -206,7 +210,7 @@ public final class Discovering implements EnsembleRole {
 
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
-        if (nowMs >= giveUpMs || (epoch == -1 && nowMs >= answerByMs)) {
+        if (hasUsedInitLimit(nowMs) || (epoch == -1 && nowMs >= answerByMs)) {
             long silent = master.leads() && epoch == -1 ? master.sid() : Looking.NOBODY;
             return leave(new Looking("discovery with " + master + " timed out", true, silent), effects);
         }

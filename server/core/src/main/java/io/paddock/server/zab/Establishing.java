@@ -312,6 +312,11 @@ public final class Establishing implements EnsembleRole {
         lookingVoters.onVote(sid, byOracle || candidate == self.sid() || isHere(sid), nowMs);
     }
 
+    /** Whether no quorum has connected within {@code initLimit}. */
+    public boolean hasTimedOutWithoutQuorum(long nowMs) {
+        return step == Step.GATHERING && nowMs - electedMs > self.options().initLimitMs();
+    }
+
     private Set<Long> notHere() {
         Set<Long> voters = new TreeSet<>(self.quorums().voters());
         voters.removeIf(this::isHere);
