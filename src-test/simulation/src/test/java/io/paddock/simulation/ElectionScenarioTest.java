@@ -226,20 +226,51 @@ class ElectionScenarioTest {
     void aLeaderWithAStalledQuorumPortIsReplacedAfterOneInitLimit() {
         ZabOptions options = ZabOptions.of(2_000, 10, 5);
         for (int seed = 0; seed < 50; seed++) {
-            Stage stage = new Stage(new Simulation(seed, 3, 0, options, Trace.Told.THE_END));
-            stage.boot(1, 2);
-            stage.leaderOf(1, 2);
-            stage.boot(3);
-            Probe probe = stage.session(stage.leaderOf(1, 2, 3));
-            stage.pass(500 + seed * 13L);
-            stage.simulation().world().network().stallQuorumPort(2);
-            probe.create("/orphan");
+            Stage stage = stallTheLeadersQuorumPort(seed, options);
             boolean replaced = stage.simulation()
                     .runUntil(
                             2 * options.initLimitMs(),
                             () -> stage.peer(1).leads() || stage.peer(3).leads());
             assertThat(replaced).as("seed %d", seed).isTrue();
         }
+    }
+
+    /** H31: the other voters lose their quorum during the long backoff. */
+    @Test
+    void aLongBackoffEndsWhenAnotherVoterFails() {
+        ZabOptions options = ZabOptions.of(2_000, 10, 5);
+        int backoffs = 0;
+        for (int seed = 0; seed < 20; seed++) {
+            Stage stage = stallTheLeadersQuorumPort(seed, options);
+            boolean backsOff = stage.simulation()
+                    .runUntil(
+                            2 * options.initLimitMs(),
+                            () -> stage.peer(2).replica().role() instanceof Looking looking
+                                    && looking.why().contains("no quorum connected within"));
+            if (backsOff) {
+                backoffs++;
+                stage.peer(3).kill("so that the quorum needs server 2");
+                stage.pass(100); // Its last votes arrive before the end of its connection.
+                stage.peer(2).reachable(3, false); // As ElectionPeer reports a broken connection.
+                stage.mend();
+                long mendedMs = stage.nowMs();
+                stage.leaderOf(1, 2);
+                assertThat(stage.nowMs() - mendedMs).as("seed %d", seed).isLessThan(6_000);
+            }
+        }
+        assertThat(backoffs).isPositive();
+    }
+
+    private static Stage stallTheLeadersQuorumPort(int seed, ZabOptions options) {
+        Stage stage = new Stage(new Simulation(seed, 3, 0, options, Trace.Told.THE_END));
+        stage.boot(1, 2);
+        stage.leaderOf(1, 2);
+        stage.boot(3);
+        Probe probe = stage.session(stage.leaderOf(1, 2, 3));
+        stage.pass(500 + seed * 13L);
+        stage.simulation().world().network().stallQuorumPort(2);
+        probe.create("/orphan");
+        return stage;
     }
 
     /** H31: a long backoff would only extend the outage if the others have no quorum without this server. */

@@ -53,8 +53,8 @@ public final class Participation {
     private static final long PAUSE_MS_MAX = 2_000;
     /** Even half of it outlasts the pauses of the other servers, so that they meet without this one (hazard H31). */
     private static final long ELECTED_PAUSE_MS_MAX = 6_000;
-    /** In units of {@link ZabOptions#joinSilenceMs}. Even half of it outlasts a voter that waits briefly for this server (hazard H31). */
-    private static final int UNREACHED_PAUSE_SILENCES = 6;
+    /** In units of {@link ZabOptions#joinSilenceMs}. It outlasts a voter that waits briefly for this server (hazard H31). */
+    private static final int UNREACHED_PAUSE_SILENCES = 4;
     /** In a row: from here on an attempt is a single dial, and the pause after a quick failure a third of a second or more. */
     private static final int FAILURES_OFTEN = 5;
 
@@ -90,8 +90,10 @@ public final class Participation {
 
     /** How often this server was elected in vain since it last served. */
     private long failuresAsLeader;
-    /** The last leader that this server has left for its silence while joining it, since this server last served or waited a full {@code initLimit}. */
+    /** The last leader that this server has left for its silence while joining it, since this server last served . */
     private long silentLeader = Looking.NOBODY;
+    /** Whether the last wait for that leader took a full {@code initLimit}. */
+    private boolean waitedInFull;
 
     /** In which it leads or follows. */
     private long servedEpoch;
@@ -100,6 +102,8 @@ public final class Participation {
 
     private boolean lookingForLeader;
     private long lookAtMs;
+    /** Until then, this server stays out of elections while the other voters can elect a leader (hazard H31). */
+    private long abstainUntilMs;
 
     /** @param random draws the pauses: give it a seed of its own */
     Participation(
@@ -121,6 +125,7 @@ public final class Participation {
         this.fence = new RecoveryFence(self);
         this.nowMs = nowMs;
         this.lookAtMs = nowMs;
+        this.abstainUntilMs = nowMs;
         ZabOptions zab = self.options();
         this.foreignHistory = new ForeignHistory(3L * zab.initLimitMs() + zab.syncLimitMs() + zab.tickMs());
         this.revision = self.configuration().changeable()
@@ -391,7 +396,7 @@ public final class Participation {
             if (!history.hasUnapplied()) {
                 history.resumeLog(world);
             }
-        } else if (role instanceof Looking looking && !lookingForLeader && nowMs >= lookAtMs && history.atRest()) {
+        } else if (role instanceof Looking looking && !lookingForLeader && !isBackingOff() && history.atRest()) {
             lookingForLeader = true;
             if (looking.appointed() == Looking.NOBODY) {
                 election.start(candidacy(), nowMs, this::send);
@@ -438,9 +443,10 @@ public final class Participation {
         }
     }
 
-    /** Only the first silent leader is left early, because all disks may be equally slow. */
+    /** Only the first silent leader is left early, because all disks may be equally slow. After a full wait, the same leader is left early again. */
     private Discovering.Wait waitFor(long leader) {
-        if (silentLeader == Looking.NOBODY && hasQuorumWithout(leader)) {
+        boolean mayLeaveEarly = silentLeader == Looking.NOBODY || (leader == silentLeader && waitedInFull);
+        if (mayLeaveEarly && hasQuorumWithout(leader)) {
             return Discovering.Wait.BRIEFLY;
         }
         return leader == silentLeader ? Discovering.Wait.PATIENTLY : Discovering.Wait.UNTIL_ABANDONED;
@@ -504,14 +510,15 @@ public final class Participation {
             failuresAsLeader += last instanceof Establishing ? 1 : 0;
             long pauseMs = pauseMsAfter(last);
             lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
+            abstainUntilMs = nowMs + abstentionMsAfter(last);
             lookingForLeader = false;
             election.suspend();
             if (last instanceof Establishing) {
                 election.onNotFollowed();
             }
             if (looking.silent() != Looking.NOBODY) {
-                boolean waitedInFull = last instanceof Discovering discovering && discovering.hasUsedInitLimit(nowMs);
-                silentLeader = last.serves() || waitedInFull ? Looking.NOBODY : looking.silent();
+                waitedInFull = last instanceof Discovering discovering && discovering.hasUsedInitLimit(nowMs);
+                silentLeader = last.serves() ? Looking.NOBODY : looking.silent();
                 election.onReachable(looking.silent(), false, nowMs, this::send); // Its vote is not waited for.
             }
         } else if (next.serves()) {
@@ -530,15 +537,28 @@ public final class Participation {
         transitions.transition(last, next);
     }
 
+    private boolean isBackingOff() {
+        return nowMs < lookAtMs || (nowMs < abstainUntilMs && othersCanElect());
+    }
+
+    private boolean othersCanElect() {
+        Set<Long> absent = election.absent();
+        return self.quorums()
+                .isQuorum(
+                        voter -> voter != self.sid() && !absent.contains(voter) && !election.hasReportedNoData(voter));
+    }
+
+    private long abstentionMsAfter(EnsembleRole failed) {
+        ZabOptions zab = self.options();
+        return failed instanceof Establishing establishing && establishing.hasTimedOutWithoutQuorum(nowMs)
+                ? Math.min(zab.initLimitMs(), UNREACHED_PAUSE_SILENCES * zab.joinSilenceMs())
+                : 0;
+    }
+
     private long pauseMsAfter(EnsembleRole failed) {
-        if (failed instanceof Establishing establishing) {
+        if (failed instanceof Establishing) {
             long limitMs = Math.min(ELECTED_PAUSE_MS_MAX, PAUSE_MS_MAX * failuresAsLeader);
-            long pauseMs = Math.min(limitMs, ELECTED_PAUSE_MS_MIN << failures);
-            if (establishing.hasTimedOutWithoutQuorum(nowMs) && hasQuorumWithout(self.sid())) {
-                ZabOptions zab = self.options();
-                return Math.max(pauseMs, Math.min(zab.initLimitMs(), UNREACHED_PAUSE_SILENCES * zab.joinSilenceMs()));
-            }
-            return pauseMs;
+            return Math.min(limitMs, ELECTED_PAUSE_MS_MIN << failures);
         } else if (failed instanceof Discovering discovering && discovering.hasTakenLong(nowMs)) {
             return PAUSE_MS_MIN; // The attempt itself limits the rate, and the next election may need this vote.
         }
