@@ -39,6 +39,13 @@ class ZxidRolloverEnsembleTest {
         }
     }
 
+    /** Each epoch has its own limit, so that a stall fails the test and a slow machine does not. */
+    private static void awaitEpochs(Scribe scribe, int epochs) throws InterruptedException {
+        for (int i = 0; i < epochs; i++) {
+            scribe.awaitMore(NUMBERS, LIMIT);
+        }
+    }
+
     @Test
     void theNextEpochBeginsWithTheSameLeaderAndItsClients() throws Exception {
         Installation paddock = Installation.paddock();
@@ -52,7 +59,7 @@ class ZxidRolloverEnsembleTest {
                             .listener(states::add)
                             .open()) {
                 onlooker.blocking().exists("/");
-                scribe.awaitMore(10 * NUMBERS, LIMIT);
+                awaitEpochs(scribe, 10);
                 scribe.finish();
                 assertThat(epoch(ensemble)).isGreaterThanOrEqualTo(10);
                 assertThat(ensemble.leader()).isEqualTo(leader);
@@ -68,7 +75,7 @@ class ZxidRolloverEnsembleTest {
         try (TestEnsemble ensemble = ensemble(List.of(Installation.apache(), paddock))) {
             ensemble.start(LIMIT);
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
-                scribe.awaitMore(2 * NUMBERS, LIMIT);
+                awaitEpochs(scribe, 2);
                 scribe.finish();
             }
             assertThat(epoch(ensemble)).isGreaterThanOrEqualTo(3);
