@@ -2,7 +2,7 @@
 
 from step import Step
 
-RELEASES = ("89f615c", "b4e16af", "be4c6172", "66a98af7")
+RELEASES = ("89f615c", "b4e16af", "be4c6172", "66a98af7", "952117bf")
 ZOOKEEPER_VERSIONS = ("3.5.10", "3.6.4", "3.7.2", "3.8.0", "3.8.4", "3.9.6")
 
 BUILD = "./mvnw -B -q -DskipTests -pl server -am package"
