@@ -2,13 +2,11 @@ package io.paddock.server.runtime.threads;
 
 import static io.paddock.server.runtime.threads.SteppedServer.A;
 import static io.paddock.server.runtime.threads.SteppedServer.B;
+import static io.paddock.server.runtime.threads.TwoLoops.SERVER_SCHEDULES;
 
-import io.paddock.common.Path;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
-import io.paddock.common.protocol.SetData;
-import io.paddock.server.runtime.threads.SteppedServer.Loop;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -23,9 +21,6 @@ import org.junit.jupiter.api.Test;
 class ThreadSchedulesTest {
 
     private static final int LOCK_SCHEDULES = 1000;
-
-    /** A schedule of a whole server has hundreds of steps, and takes far longer. */
-    private static final int SERVER_SCHEDULES = 150;
 
     @Test
     void theTreeLockExcludesReadersFromTheWriterAndNeverDeadlocks() throws Exception {
@@ -50,26 +45,9 @@ class ThreadSchedulesTest {
     }
 
     @Test
-    @Tag("long")
-    void everyLoopGetsEveryBatchWhileTheStreamIsUnlinked() throws Exception {
-        ScheduleExplorer.explore(SERVER_SCHEDULES, LoopsAgainstUnlinking::new, "written written | 0 0 event event");
-    }
-
-    @Test
-    @Tag("long")
-    void aDeferredReadIsAnsweredOnceAndNeverSeesTheWriteThatOvertookIt() throws Exception {
-        ScheduleExplorer.explore(
-                SERVER_SCHEDULES, DeferredReadAgainstWrite::new, "written 1 0 written event | written");
-    }
-
-    @Test
     @Tag("extended")
     void aWriteIsAppliedOnceWhicheverThreadRunsItsStep() throws Exception {
         ScheduleExplorer.explore(SERVER_SCHEDULES, InlineApply::new, "written | 0 event", "written | 1");
-    }
-
-    private static SetData set(Path path, int value) {
-        return new SetData(path, RecordingClient.bytes(value), -1);
     }
 
     private static final class ReadersAndWriter extends Race {
@@ -111,28 +89,6 @@ class ThreadSchedulesTest {
         }
     }
 
-    /** One loop has a client that writes, and the other a client that reads. */
-    private abstract static class TwoLoops extends Race {
-        final SteppedServer server = new SteppedServer(2);
-        final Loop writer = server.loop(0);
-        final Loop reader = server.loop(1);
-
-        final void replicaCommits(int transactions) {
-            thread(() -> {
-                for (int i = 0; i < transactions; i++) {
-                    server.commitOne();
-                }
-                server.finishApply();
-            });
-        }
-
-        @Override
-        final String outcome() {
-            server.settle();
-            return writer.client.transcript() + " | " + reader.client.transcript();
-        }
-    }
-
     private static final class ReadAgainstMulti extends TwoLoops {
         ReadAgainstMulti() {
             writer.client.request(new Multi(List.of(set(A, 1), set(B, 1))));
@@ -167,38 +123,6 @@ class ThreadSchedulesTest {
                 server.step();
                 server.finishApply();
             });
-        }
-    }
-
-    /** The writer's loop has passed the first batch. The reader's loop enters it while the replica adds the second and unlinks. */
-    private static final class LoopsAgainstUnlinking extends TwoLoops {
-        LoopsAgainstUnlinking() {
-            reader.client.request(new GetData(A, true));
-            reader.client.request(new GetData(B, true));
-            reader.burst();
-            writer.client.request(set(A, 1));
-            writer.client.request(set(B, 1));
-            server.propose(writer);
-            server.commitOne();
-            writer.burst();
-            replicaCommits(1);
-            thread(reader::burst);
-        }
-    }
-
-    /** The read waits for the first write, and the second overtakes it. The third, of the other client, fires the read's watch. */
-    private static final class DeferredReadAgainstWrite extends TwoLoops {
-        DeferredReadAgainstWrite() {
-            writer.client.request(set(A, 1));
-            writer.client.request(new GetData(A, false));
-            writer.client.request(new GetData(B, true));
-            writer.client.request(set(A, 2));
-            server.propose(writer);
-            reader.client.request(set(B, 1));
-            server.propose(reader);
-            server.commitOne();
-            replicaCommits(2);
-            thread(writer::burst);
         }
     }
 }
