@@ -52,6 +52,7 @@ class ReconnectingClientsTest {
 
     /** The last of servers without data is elected. */
     @Test
+    @Tag("extended")
     void soDoesAMemberThatFollowsALeaderOfApacheIfTheyStay() throws Exception {
         Installation paddock = Installation.paddock();
         try (TestEnsemble ensemble = TestEnsemble.of(

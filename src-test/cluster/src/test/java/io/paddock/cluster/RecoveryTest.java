@@ -66,6 +66,7 @@ class RecoveryTest {
     }
 
     @Test
+    @Tag("extended")
     void anApacheLeaderThatHangsIsReplacedAtTheSyncLimit() throws Exception {
         start(500, 5, PADDOCK, PADDOCK, Installation.apache());
         assertThat(ensemble.leader()).as("the one with the largest number").isEqualTo(3);

@@ -73,6 +73,7 @@ class RunbooksTest {
 
     /** If it were elected, the two that are whole would end. */
     @Test
+    @Tag("extended")
     void aMemberWhoseOldestLogWasRemovedGetsEverythingFromTheOthers() throws Exception {
         long cleaned = leader == 3 ? 2 : 3;
         Files.delete(files(cleaned, "log.*").get(0));

@@ -47,6 +47,7 @@ class ZxidRolloverEnsembleTest {
     }
 
     @Test
+    @Tag("extended")
     void theNextEpochBeginsWithTheSameLeaderAndItsClients() throws Exception {
         Installation paddock = Installation.paddock();
         try (TestEnsemble ensemble = ensemble(List.of(paddock, paddock, paddock))) {

@@ -76,6 +76,7 @@ class HeavyVoterTest {
     }
 
     @Test
+    @Tag("extended")
     void aLateServerKeepsItsDataUntilAnOperatorDecides() throws Exception {
         ensemble.server(1).kill();
         ensemble.server(2).kill();

@@ -80,6 +80,7 @@ class MixedDataTest {
     /** A server whose disk was replaced. It is given everything, and counts as before. */
     @ParameterizedTest(name = "one of {1} among two of {0}")
     @CsvSource({"apache, paddock", "paddock, apache"})
+    @Tag("extended")
     void aServerWhoseDataIsGoneGetsItFromTheOthers(String others, String first) throws Exception {
         try (TestEnsemble ensemble = ensemble(first, others, others)) {
             ensemble.start(LIMIT);

@@ -58,7 +58,7 @@ class MixedEnsembleTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"paddock apache paddock", "apache paddock apache"})
-    @Tag("long")
+    @Tag("extended")
     void aConfigurationWithANumberIsTheSameForAll(String kinds) throws Exception {
         List<Installation> members =
                 List.of(kinds.split(" ")).stream().map(Installation::named).toList();

@@ -87,6 +87,7 @@ class PeerLoginTest {
      */
     @ParameterizedTest(name = "members {0} with {1} lines")
     @CsvSource({"oao, 0 1 0", "aoo, 1 2 1", "oao, 2 3 2"})
+    @Tag("extended")
     void whateverIsMixedWhileLoginsAreIntroducedServes(String kinds, String introduced) throws Exception {
         String jaas = JaasFile.write(directory.resolve("jaas.conf"), PASSWORDS).path();
         List<String> lines =

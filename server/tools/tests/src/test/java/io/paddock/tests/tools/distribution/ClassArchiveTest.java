@@ -63,6 +63,7 @@ class ClassArchiveTest {
     }
 
     @Test
+    @Tag("extended")
     void theFirstStartMakesItTheSecondReadsItAndNewJarsGetANewOne() throws IOException {
         start("");
         Path first = madeIn(lib);
