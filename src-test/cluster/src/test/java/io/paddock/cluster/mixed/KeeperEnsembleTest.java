@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,20 +98,8 @@ class KeeperEnsembleTest {
 
     /** Releases since be4c6172 have the extensions, so ZooKeeper takes their place. */
     private static Installation serverWithoutExtensions() throws IOException {
-        if (System.getProperty("paddock.release") == null) {
-            return Installation.apache();
-        }
-        Installation release = Installation.release();
-        for (java.nio.file.Path entry : release.classPath()) {
-            if (entry.toString().endsWith(".jar")) {
-                try (ZipFile jar = new ZipFile(entry.toFile())) {
-                    if (jar.getEntry("io/paddock/server/read/KeeperReads.class") != null) {
-                        return Installation.apache();
-                    }
-                }
-            }
-        }
-        return release;
+        return EarlierRelease.without("io/paddock/server/read/KeeperReads.class")
+                .orElseGet(Installation::apache);
     }
 
     /** The highest ID wins an election, unless another server has a transaction that is still on its way to it. */
