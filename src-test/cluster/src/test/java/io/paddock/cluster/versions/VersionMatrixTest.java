@@ -165,7 +165,6 @@ class VersionMatrixTest {
     /** A Paddock leader sends ZooKeeper a SNAP where ZooKeeper sends TRUNC (decision 0011). */
     @ParameterizedTest(name = "{0}")
     @MethodSource(Versions.UNDER_TEST)
-    @Tag("extended")
     void aFormerLeaderDiscardsWhatOnlyItHasLogged(Installation zooKeeper) throws Exception {
         try (TestEnsemble servers =
                 TestEnsemble.of(directory, List.of(zooKeeper, zooKeeper, paddock), 0, Versions::configure)) {

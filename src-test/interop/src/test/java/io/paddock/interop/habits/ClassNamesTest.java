@@ -109,7 +109,6 @@ class ClassNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1 data 2000 60 5", "port data", "0 data tick", "0 data 2000 many", "missing.cfg"})
-    @Tag("extended")
     void whatAStandaloneServerCannotTakeEndsItAsInZooKeeper(String arguments) throws Exception {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ", -1);
         Outcome ours = run(Installation.paddock(), SERVER, words);

@@ -119,7 +119,6 @@ class ImportTest {
     }
 
     @Test
-    @Tag("extended")
     void aPipeThatIsLargerThanTheHeapIsCheckedBeforeTheFirstWrite() throws Exception {
         try (ServerProcess server = start(Installation.paddock());
                 Client client = Client.open(server.connectString())) {

@@ -80,7 +80,6 @@ class SubtreeCommandsTest {
 
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // Later requests show the result.
-    @Tag("extended")
     void aTreeOfManyPagesIsListedRankedAndDeleted() throws Exception {
         try (Client client = Client.open(server.connectString())) {
             Transaction creates = new Transaction();

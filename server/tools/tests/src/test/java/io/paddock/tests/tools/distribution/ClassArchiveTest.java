@@ -63,7 +63,6 @@ class ClassArchiveTest {
     }
 
     @Test
-    @Tag("extended")
     void theFirstStartMakesItTheSecondReadsItAndNewJarsGetANewOne() throws IOException {
         start("");
         Path first = madeIn(lib);
