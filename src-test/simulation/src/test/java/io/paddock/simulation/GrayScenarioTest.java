@@ -252,6 +252,19 @@ class GrayScenarioTest {
         clients.requireKept(client);
     }
 
+    /** The observer asks only after the vote, and the voters then need 5 s to write the epoch. */
+    @Test
+    void anObserverThatMissedTheVoteKeepsItsClientsUntilTheLeaderServes() {
+        start(3, 1);
+        ClientSession client = clients.pinging(clients.connect(4, 30_000));
+        stage.pass(500);
+        stage.peer(4).pause(600);
+        clients.hangDisks(5_000, 1, 2);
+        stage.peer(3).kill("crash");
+        stage.pass(6_000);
+        clients.requireKept(client);
+    }
+
     /** A new connection takes longer than the interval between two attempts. The leader responds one trip after the followers. */
     @Test
     void followersOnASlowNetworkWaitForTheLeadersResponse() {

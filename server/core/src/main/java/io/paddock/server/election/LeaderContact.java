@@ -1,15 +1,17 @@
 package io.paddock.server.election;
 
-/** What a serving server says about its contact with the leader, or a leader about its contact with a quorum. The order is the wire format. */
+/** What a server says about its contact with the leader, or a leader about its contact with a quorum. The order is the wire format. */
 public enum LeaderContact {
-    /** The sender does not serve, is a leader without a quorum, or runs ZooKeeper or an earlier release. */
+    /** The sender is looking, is a leader without a quorum, or runs ZooKeeper or an earlier release. */
     UNKNOWN,
     /** The sender's clients can write. */
     WORKS,
     /** The sender hears nothing from its leader, and would not leave it yet. */
     SILENT,
     /** The sender hears nothing from its leader, and would leave it together with a quorum. */
-    READY_TO_LEAVE;
+    READY_TO_LEAVE,
+    /** The sender has chosen a leader, perhaps itself, and does not serve yet. */
+    JOINING;
 
     private static final LeaderContact[] BY_CODE = values();
 

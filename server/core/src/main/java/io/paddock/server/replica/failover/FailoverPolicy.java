@@ -6,6 +6,7 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Joining;
 import io.paddock.server.zab.Looking;
@@ -60,7 +61,7 @@ public final class FailoverPolicy {
     private long holdEndsMs;
     /** The leader that this server last followed, until a candidate other than that one has failed. */
     private long formerLeader = Looking.NOBODY;
-    /** Whether a quorum has been looking since this server last served. */
+    /** Whether a quorum has been electing since this server last served. */
     private boolean sawElection;
 
     public FailoverPolicy(
@@ -186,7 +187,7 @@ public final class FailoverPolicy {
             return false;
         }
         // While a quorum is electing, no other server can be better.
-        boolean isElecting = role instanceof Looking ? probe.isQuorumLooking(nowMs) : sawElection;
+        boolean isElecting = role instanceof Looking ? probe.isQuorumElecting(nowMs) : sawElection;
         return probe.knowsWorkingVoter() || nowMs >= holdEndsMs + (isElecting ? options.syncLimitMs() : 0);
     }
 
@@ -196,6 +197,9 @@ public final class FailoverPolicy {
 
     /** What this server adds to its notifications. A leader that has just resumed from a pause does not know yet whether it has a quorum. */
     public LeaderContact contact(EnsembleRole role, long nowMs) {
+        if (role instanceof Joining || role instanceof Establishing) {
+            return LeaderContact.JOINING;
+        }
         boolean works = role.confirmation().beforeMs() >= nowMs - options.confirmationTimeoutMs();
         return suspicion != null ? suspicion : works ? LeaderContact.WORKS : LeaderContact.UNKNOWN;
     }
@@ -203,7 +207,7 @@ public final class FailoverPolicy {
     public void onNotification(EnsembleRole role, long from, Notification said, long nowMs) {
         probe.onNotification(from, said, nowMs);
         falseAlarms.onHeard(from, nowMs);
-        sawElection |= probe.isQuorumLooking(nowMs);
+        sawElection |= probe.isQuorumElecting(nowMs);
         if (said.state() == PeerState.LOOKING && role instanceof Joining joining) {
             attempt.onLookingHeard(joining, from, said.vote().zxid() != -1, election.absent(), nowMs);
         } else if (said.contact().isSuspicion() && role.serves() && suspicion == null) {
@@ -268,7 +272,7 @@ public final class FailoverPolicy {
         moveClientsAtMs = nowMs + (waitedInVain ? FIRST_VOTES_MS : REJOIN_MS);
         boolean leftEarly = cutOffMs > 0 && ended instanceof InSync;
         holdEndsMs = Math.max(moveClientsAtMs + electionMs(), leftEarly ? nowMs + syncLimitInMs : nowMs);
-        sawElection = probe.isQuorumLooking(nowMs);
+        sawElection = probe.isQuorumElecting(nowMs);
         probe.begin(nowMs);
     }
 }

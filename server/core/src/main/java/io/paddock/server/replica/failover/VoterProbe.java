@@ -148,8 +148,13 @@ public final class VoterProbe {
                 .isQuorum(takesPart);
     }
 
-    boolean isQuorumLooking(long nowMs) {
-        return self.quorums().isQuorum(voter -> voter == self.sid() || said(voter, nowMs, VoterProbe::votes));
+    /** Voters send no votes to an observer unless it asks, so it may see only the part of an election after the vote. */
+    boolean isQuorumElecting(long nowMs) {
+        return self.quorums().isQuorum(voter -> voter == self.sid() || said(voter, nowMs, VoterProbe::elects));
+    }
+
+    private static boolean elects(Notification said) {
+        return said.contact() == LeaderContact.JOINING || votes(said);
     }
 
     private static boolean works(Notification said) {
