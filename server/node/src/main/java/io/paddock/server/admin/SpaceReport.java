@@ -25,6 +25,36 @@ public record SpaceReport(List<Row> rows, String restriction) {
     /** Uncollected garbage alone can take a healthy heap to about 80 %. */
     private static final double HEAP_WARN_SHARE = 0.9;
 
+    private static final String NO_GROWTH = "Out of space: writes that grow the tree fail. Deletes still work. ";
+
+    /** Why writes fail. The tools of other releases recognize these sentences, so do not reword them. */
+    public enum Shortage {
+        ONLY_DELETES("Out of disk space: all writes fail, except for deletes."),
+        TREE(NO_GROWTH + "The tree has reached its limit."),
+        TREE_AND_OWN_DISK(NO_GROWTH + "The tree has reached its limit. The disk of this server is almost full."),
+        OWN_DISK(NO_GROWTH + "The disk of this server is almost full."),
+        TREE_OR_OTHER_DISKS(NO_GROWTH + "The tree or the disks of other servers are full."),
+        OTHER_DISKS(NO_GROWTH + "The disks of other servers are almost full.");
+
+        private final String text;
+
+        Shortage(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+
+        public boolean involvesTree() {
+            return this == TREE || this == TREE_AND_OWN_DISK || this == TREE_OR_OTHER_DISKS;
+        }
+
+        public boolean involvesDisk() {
+            return this != TREE;
+        }
+    }
+
     /**
      * The use of one resource.
      *
@@ -97,28 +127,23 @@ public record SpaceReport(List<Row> rows, String restriction) {
 
     private static String restriction(Metrics metrics) {
         if (value(metrics, Metric.SPACE_ALLOWS_ONLY_DELETES) == 1) {
-            return "Out of disk space: all writes fail, except for deletes.";
+            return Shortage.ONLY_DELETES.text();
         }
-        return value(metrics, Metric.SPACE_REFUSES_GROWTH) == 1
-                ? "Out of space: writes that grow the tree fail. Deletes still work. " + cause(metrics)
-                : null;
+        return value(metrics, Metric.SPACE_REFUSES_GROWTH) == 1 ? cause(metrics).text() : null;
     }
 
     /** The leader refuses growth for the tree or for the disks. So if the tree has space, the disks are the cause. */
-    private static String cause(Metrics metrics) {
+    private static Shortage cause(Metrics metrics) {
         long limitBytes = value(metrics, Metric.TREE_LIMIT_BYTES);
         boolean isTreeFull = limitBytes > 0 && value(metrics, Metric.TREE_BYTES) >= FULL_SHARE * limitBytes;
         boolean isOwnDiskLow = metrics.gaugeByKeyNow(Metric.DISK_LOW).containsValue(1L);
-        String ownDisk = "The disk of this server is almost full.";
         if (isTreeFull && value(metrics, Metric.TREE_LIMIT_ENFORCED) == 1) {
-            return "The tree has reached its limit." + (isOwnDiskLow ? " " + ownDisk : "");
+            return isOwnDiskLow ? Shortage.TREE_AND_OWN_DISK : Shortage.TREE;
         } else if (isOwnDiskLow) {
-            return ownDisk;
+            return Shortage.OWN_DISK;
         }
         // An observer with a lower limit than the leader's cannot tell from its own figures.
-        return isTreeFull
-                ? "The tree or the disks of other servers are full."
-                : "The disks of other servers are almost full.";
+        return isTreeFull ? Shortage.TREE_OR_OTHER_DISKS : Shortage.OTHER_DISKS;
     }
 
     String text() {

@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
@@ -345,7 +346,7 @@ class FourLetterWordsTest {
     @Test
     void aMemberBetweenTwoRolesIsRecognizedAsPaddock() throws IOException {
         server.mode = Mode.NOT_SERVING;
-        assertThat(new ServerStatus(member(1).answer(Word.SRVR, 0), "").isPaddock())
+        assertThat(StatusParser.srvr(member(1).answer(Word.SRVR, 0)).isPaddock())
                 .isTrue();
     }
 

@@ -3,7 +3,9 @@ package io.paddock.server.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.EnsembleView.Progress;
-import io.paddock.server.admin.ServerStatus.Space;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.admin.status.StatusParser;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -29,18 +31,18 @@ class ServerStatusTest {
 
     @Test
     void theLeadersViewIsReadWithAnyServerId() {
-        assertThat(new ServerStatus("", PeerText.peer(VIEW)).view()).isEqualTo(VIEW);
+        assertThat(StatusParser.peer(PeerText.peer(VIEW)).view()).isEqualTo(VIEW);
     }
 
     @Test
     void sizesAreExact() {
-        Space space = Space.ofUsed(USED);
+        Space space = StatusParser.used(USED);
         assertThat(space.tree().bytes()).isEqualTo(1_234_567);
         assertThat(space.tree().limitBytes()).isNull();
         assertThat(space.disk().limitBytes()).isEqualTo(100_000);
         assertThat(space.disk().isLow()).isTrue();
-        assertThat(space.isRestrictedByDisk()).isTrue();
-        assertThat(Space.ofUsed(USED.replaceFirst("Bytes.*\n", "")).tree().bytes())
+        assertThat(space.shortage().involvesDisk()).isTrue();
+        assertThat(StatusParser.used(USED.replaceFirst("Bytes.*\n", "")).tree().bytes())
                 .as("an earlier release")
                 .isNull();
     }
@@ -58,14 +60,14 @@ class ServerStatusTest {
                 changed.replace(at, at + random.nextInt(3), pieces.get(random.nextInt(pieces.size())));
             }
             String text = changed.toString();
-            ServerStatus status = new ServerStatus(text, text);
+            ServerStatus status = StatusParser.srvr(text).withPeer(StatusParser.peer(text));
             assertThat(new Object[] {
                         status.mode(),
                         status.zxid(),
-                        status.id(),
-                        status.view(),
-                        ServerStatus.membership(text),
-                        Space.ofUsed(text).disk()
+                        status.peer().id(),
+                        status.peer().view(),
+                        StatusParser.membership(text),
+                        StatusParser.used(text).disk()
                     })
                     .as(text)
                     .containsAnyOf(Mode.LEADER, Mode.NOT_SERVING);

@@ -1,6 +1,5 @@
 package io.paddock.server.command;
 
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.CommonsCliStyle;
@@ -13,6 +12,7 @@ import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.ReportJson;
 import io.paddock.server.doctor.report.ReportText;
 import io.paddock.server.doctor.running.EnsembleDoctor;
+import io.paddock.server.remote.LocalConfig;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,7 +114,7 @@ final class DoctorCommand implements Subcommand, Aliased {
         }
         String addresses = servers.isNamed()
                 ? server.getValue()
-                : LocalConfig.read(terminal).clientAddress().toString();
+                : LocalConfig.read(terminal.environment()).clientAddress().toString();
         return EnsembleDoctor.check(addresses, servers.settings(terminal), !skipZnodes);
     }
 

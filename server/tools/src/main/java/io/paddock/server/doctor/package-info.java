@@ -2,6 +2,6 @@
  * {@code zkDoctor.sh}: checks an installation's files ({@code installation}) or a running ensemble ({@code running}), and prints a {@code report}.
  *
  * <p>The doctor changes no file and no znode, and prints no secret. Its verdicts on configuration, stores, data and heap come from the server's own
- * code. {@code paddock status} uses its probes.
+ * code. It reaches servers through {@code remote}, and uses nothing of {@code command}.
  */
 package io.paddock.server.doctor;

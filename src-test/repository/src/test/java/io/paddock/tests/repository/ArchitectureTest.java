@@ -83,6 +83,7 @@ class ArchitectureTest {
     private static final String TOOLS = """
             toolkit -> storage tree txn
             backup  -> storage tree txn export
+            remote  -> admin config ensemble runtime zab
             """;
 
     /** They may use whatever their module can see. */
@@ -144,6 +145,12 @@ class ArchitectureTest {
                 .ignoreDependency(resideInAPackage("io.paddock.client"), resideInAPackage(CLIENT + "."))
                 .ignoreDependency(resideInAPackage("io.paddock.common"), resideInAPackage("io.paddock.common.wire"))
                 .check(OURS);
+    }
+
+    /** Two groups can use each other through different subpackages, without a cycle between any two packages. */
+    @Test
+    void theTopLevelPackagesOfTheServerHaveNoCycle() {
+        slices().matching(SERVER + "(*)..").should().beFreeOfCycles().check(OURS);
     }
 
     @Test

@@ -2,8 +2,6 @@ package io.paddock.server.command.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.paddock.server.command.servers.Members;
-import io.paddock.server.command.servers.PolicyComparison;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -12,6 +10,8 @@ import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Observations.Row;
+import io.paddock.server.remote.Members;
+import io.paddock.server.remote.PolicyComparison;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Instant;

@@ -195,7 +195,7 @@ public final class DemoCommand implements Subcommand, Aliased {
     }
 
     private static String row(DemoServer server, ScriptStatus report) {
-        EnsembleView view = report.server().view();
+        EnsembleView view = report.server().peer().view();
         String role = report.server().mode().text();
         String state = "-";
         if (view != null) {

@@ -2,9 +2,9 @@ package io.paddock.server.command.history;
 
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.admin.http.JsonText;
-import io.paddock.server.command.servers.AdminClient;
+import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.remote.AdminClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ record ServerSource(AdminClient admin) implements Source {
             });
         } catch (IOException e) {
             // Release 1.0.0 has no other sign for this.
-            if (ServerStatus.lacksParameter(e.getMessage(), "routine")) {
+            if (StatusParser.lacksParameter(e.getMessage(), "routine")) {
                 throw new IOException(
                         admin.url() + " runs an earlier release, which cannot leave out routine changes."
                                 + " Read its files with --dir, or search one missing znode with --exact --op delete.",

@@ -1,13 +1,13 @@
 package io.paddock.server.command.history;
 
 import io.paddock.server.admin.history.HistoryClients;
-import io.paddock.server.command.servers.AdminClient;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.Members;
 import io.paddock.server.journal.Excerpt;
 import io.paddock.server.journal.JournalReader;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.journal.SessionSummary;
+import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.paddock.server.command.inspect;
 
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,9 @@ public final class InspectCommand implements Subcommand {
             throw new UsageError(
                     "Give one --log-dir for each directory, or none. For a server without a dataLogDir, repeat its dataDir.");
         }
-        List<Path> named = paths.isEmpty() ? List.of(LocalConfig.read(terminal).dataDir()) : paths;
+        List<Path> named = paths.isEmpty()
+                ? List.of(LocalConfig.read(terminal.environment()).dataDir())
+                : paths;
         List<Target> targets = new ArrayList<>();
         for (int i = 0; i < named.size(); i++) {
             Path path = named.get(i);
@@ -110,14 +112,14 @@ public final class InspectCommand implements Subcommand {
         }
         Path snapshots = filesIn(path);
         return isLocalServers(snapshots, terminal)
-                ? directoriesOf(LocalConfig.read(terminal))
+                ? directoriesOf(LocalConfig.read(terminal.environment()))
                 : new DataDirs(snapshots, snapshots);
     }
 
     private static boolean isLocalServers(Path snapshots, Terminal terminal) {
         try {
             return Files.isSameFile(
-                    snapshots, filesIn(LocalConfig.read(terminal).dataDir()));
+                    snapshots, filesIn(LocalConfig.read(terminal.environment()).dataDir()));
         } catch (IOException noLocalServer) {
             return false;
         }

@@ -2,7 +2,8 @@ package io.paddock.server.command.local;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.backup.BackupActions;
 import io.paddock.server.backup.BackupActions.Committed;
 import io.paddock.server.backup.BackupCall;
@@ -11,8 +12,6 @@ import io.paddock.server.backup.BackupCall.Listing;
 import io.paddock.server.backup.BackupCall.Restore;
 import io.paddock.server.backup.BackupCall.Take;
 import io.paddock.server.backup.BackupCall.Verify;
-import io.paddock.server.command.servers.ClientSettings;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.CommonsCliStyle;
 import io.paddock.server.command.terminal.Exit;
@@ -20,7 +19,9 @@ import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.config.keys.Keys;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Status;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
@@ -146,12 +147,12 @@ public final class BackupCommand implements Subcommand, Aliased {
                     .probe()
                     .statusOf(address);
         } catch (IOException e) {
-            return new Status(address, "", e);
+            return Status.failed(address, e);
         }
     }
 
     private static long positive(String text, long otherwise) {
-        return ServerStatus.number(text) > 0 ? ServerStatus.number(text) : otherwise;
+        return StatusParser.number(text) > 0 ? StatusParser.number(text) : otherwise;
     }
 
     @Override

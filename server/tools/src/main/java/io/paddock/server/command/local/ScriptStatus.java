@@ -2,31 +2,32 @@ package io.paddock.server.command.local;
 
 import io.paddock.client.FourLetterWord;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.remote.Probe;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * A server's state as {@code zkServer.sh status} prints it.
+ * A server's state as {@code zkServer.sh status} prints it. The script quotes lines of the responses, which may be empty.
  *
- * @param used the response to that command; may be empty
  * @param failure null if a response arrived
  */
-public record ScriptStatus(ServerStatus server, String used, IOException failure) {
+public record ScriptStatus(ServerStatus server, String srvr, String peer, String used, IOException failure) {
 
     private static final int PORT_MAX = 65535;
 
     public static ScriptStatus ask(ConfigQuery config) {
         try {
-            ServerStatus status = new ServerStatus(ask(config, "srvr").stripTrailing(), "");
+            String srvr = StatusParser.withoutUnsafeAdvice(ask(config, "srvr").stripTrailing());
+            ServerStatus status = StatusParser.srvr(srvr);
             boolean hasDetails = status.isServing() && status.isPaddock();
             String peer = hasDetails && status.mode() != Mode.STANDALONE ? askOptional(config, "peer") : "";
             String used = hasDetails ? askOptional(config, "used") : "";
-            return new ScriptStatus(new ServerStatus(status.srvr(), peer), used, null);
+            return new ScriptStatus(status.withPeer(StatusParser.peer(peer)), srvr, peer, used, null);
         } catch (IOException e) {
-            return new ScriptStatus(new ServerStatus("", ""), "", e);
+            return new ScriptStatus(ServerStatus.NONE, "", "", "", e);
         }
     }
 
@@ -61,12 +62,12 @@ public record ScriptStatus(ServerStatus server, String used, IOException failure
         if (failure != null) {
             return List.of(failure.getMessage());
         } else if (server.isServing()) {
-            return lines(server.peer(), "(Epoch|Leader|Behind|Quorum|Server -?[0-9]+):.*");
-        } else if (server.srvr().isEmpty()) {
+            return lines(peer, "(Epoch|Leader|Behind|Quorum|Server -?[0-9]+):.*");
+        } else if (srvr.isEmpty()) {
             return List.of("A process listens on that port but does not answer four-letter words.");
         }
         String hint = server.isRunning() ? "\nIt is starting or stopping, or has no quorum." : "";
-        return lines("A process listens on that port but does not serve: " + server.srvr() + hint, "(?s).*");
+        return lines("A process listens on that port but does not serve: " + srvr + hint, "(?s).*");
     }
 
     List<String> usage() {

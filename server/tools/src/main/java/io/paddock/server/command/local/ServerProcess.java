@@ -1,9 +1,9 @@
 package io.paddock.server.command.local;
 
 import io.paddock.common.Platform;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
 
     /** Returns the server that {@code bin/paddock} has chosen. */
     public static ServerProcess of(Terminal terminal) throws IOException {
-        return of(LocalConfig.read(terminal), terminal.environment());
+        return of(LocalConfig.read(terminal.environment()), terminal.environment());
     }
 
     public static ServerProcess of(LocalConfig config, Map<String, String> environment) {

@@ -1,8 +1,8 @@
 package io.paddock.server.command.local;
 
 import io.paddock.common.PrivateFiles;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.runtime.Main;
 import io.paddock.server.runtime.scripts.StartErrors;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.paddock.server.command.local;
 
 import io.paddock.common.TextFile;
-import io.paddock.server.command.servers.LocalConfig;
+import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.File;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.paddock.server.command.member;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.command.servers.ClientSettings;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Exit;
-import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Peer.ClientAddress;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
@@ -46,7 +46,7 @@ final class Leave extends MemberStep {
             if (why != null) {
                 Status status = settings.probe().statusOf(address);
                 boolean isRejected = session.client().isEnded()
-                        || (tls && status.response().isEmpty() && !status.failedWith(ConnectException.class));
+                        || (tls && !status.hasResponse() && !status.failedWith(ConnectException.class));
                 throw new IOException(
                         isRejected
                                 ? "cannot connect to " + address + ": " + why + ". Set the "

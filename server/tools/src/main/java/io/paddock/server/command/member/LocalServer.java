@@ -3,11 +3,11 @@ package io.paddock.server.command.member;
 import io.paddock.server.command.local.ServerProcess;
 import io.paddock.server.command.local.WindowsServer;
 import io.paddock.server.command.local.WindowsSettings;
-import io.paddock.server.command.servers.ClientSettings;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Terminal;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class LocalServer {
     boolean responds() throws IOException {
         LocalConfig local = LocalConfig.read(config);
         Status status = settings.forPort(local.values().isSecure()).probe().statusOf(local.clientAddress());
-        return !status.response().isEmpty() || status.failedWith(SSLException.class);
+        return status.hasResponse() || status.failedWith(SSLException.class);
     }
 
     /** Runs an action of {@code zkServer.sh}. */

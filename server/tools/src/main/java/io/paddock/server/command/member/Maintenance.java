@@ -1,12 +1,12 @@
 package io.paddock.server.command.member;
 
-import io.paddock.server.command.servers.AdminClient;
-import io.paddock.server.command.servers.ClientSettings;
-import io.paddock.server.command.servers.LocalConfig;
-import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.paddock.server.command.member;
 
-import io.paddock.server.command.servers.AdminClient;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +25,8 @@ public abstract class MaintenanceCommand implements Subcommand {
         servers.requireAtMostOne();
         AdminClient admin = servers.isNamed()
                 ? servers.admin(terminal)
-                : Maintenance.localAdmin(LocalConfig.read(terminal), servers.settings(terminal), terminal);
+                : Maintenance.localAdmin(
+                        LocalConfig.read(terminal.environment()), servers.settings(terminal), terminal);
         command.run(admin, number, json, terminal);
         return Exit.OK;
     }

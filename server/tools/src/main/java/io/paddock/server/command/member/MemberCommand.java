@@ -1,12 +1,12 @@
 package io.paddock.server.command.member;
 
-import io.paddock.server.command.servers.AdminClient;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

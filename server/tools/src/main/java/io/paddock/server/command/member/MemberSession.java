@@ -9,11 +9,11 @@ import io.paddock.client.Reconfiguration;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.ensemble.RefusedChange;
 import io.paddock.common.ErrorCode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.command.servers.ClientSettings;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.remote.ClientSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +88,7 @@ record MemberSession(Client client) implements AutoCloseable {
 
     /** Returns null for a standalone server. */
     Ensemble members() throws InterruptedException {
-        return ServerStatus.membership(configuration());
+        return StatusParser.membership(configuration());
     }
 
     void change(List<Peer> joining, List<Long> leaving) throws IOException, InterruptedException {

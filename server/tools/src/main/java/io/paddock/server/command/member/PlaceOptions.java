@@ -1,7 +1,8 @@
 package io.paddock.server.command.member;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class PlaceOptions {
     int[] ports() {
         String[] words = ports.split(":", -1);
         for (String word : words) {
-            long port = ServerStatus.number(word);
+            long port = StatusParser.number(word);
             if (words.length == 2 && port == ServerStatus.UNKNOWN) {
                 throw new UsageError("--ports needs a number instead of \"" + word + "\"");
             } else if (words.length != 2 || port < 1 || port > 65_535) {

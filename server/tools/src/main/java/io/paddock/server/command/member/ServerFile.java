@@ -5,7 +5,7 @@ import io.paddock.common.DurableFiles;
 import io.paddock.common.Platform;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.ensemble.Ensemble;
@@ -111,7 +111,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         if (value(portKey) == null) {
             return inLine;
         }
-        long port = ServerStatus.number(value(portKey));
+        long port = StatusParser.number(value(portKey));
         if (port < 1 || port > 65_535) {
             throw new IOException(file + " has " + portKey + "=" + value(portKey) + ". Set a port from 1 to 65535");
         }
@@ -127,7 +127,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     }
 
     private Ensemble members() {
-        return ServerStatus.membership(new ConfigQuery(text).memberLines().replaceAll("[ \t]", ""));
+        return StatusParser.membership(new ConfigQuery(text).memberLines().replaceAll("[ \t]", ""));
     }
 
     /** Whether this server has belonged to that ensemble, or was about to. */

@@ -1,6 +1,6 @@
 package io.paddock.server.command.member;
 
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Group;
@@ -24,7 +24,7 @@ record SwitchPlan(Ensemble current, Ensemble target) {
             groups.add(new Group(
                     groups.size() + 1,
                     Stream.of(list.split(",", -1))
-                            .map(id -> ServerStatus.number(id.strip()))
+                            .map(id -> StatusParser.number(id.strip()))
                             .sorted()
                             .toList()));
         }

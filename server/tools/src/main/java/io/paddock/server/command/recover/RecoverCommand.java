@@ -2,9 +2,8 @@ package io.paddock.server.command.recover;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.Parallel;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -14,6 +13,8 @@ import io.paddock.server.doctor.installation.ReadOnlyDisk;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Parallel;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.StorageProblem;
@@ -131,7 +132,7 @@ public final class RecoverCommand implements Subcommand {
         List<Long> ids = new ArrayList<>();
         for (String voter : voters) {
             String[] parts = voter.strip().split("=", 2);
-            long id = ServerStatus.number(parts[0]);
+            long id = StatusParser.number(parts[0]);
             if (id < 0
                     || (parts.length == 1 ? !peers.containsKey(id) : !parts[1].matches("[\\w\\[][\\w.:;%\\[\\]-]*"))) {
                 throw new UsageError(
@@ -172,7 +173,7 @@ public final class RecoverCommand implements Subcommand {
                 recovery.compareWith(
                         member.name(),
                         member.report().hasLeader(),
-                        member.report().history());
+                        member.peer().history());
                 silent.removeIf(peer -> peer.sid() == member.id());
             }
         }
@@ -227,16 +228,16 @@ public final class RecoverCommand implements Subcommand {
         Member source = servers.members(terminal).list().stream()
                 .filter(member -> hasRecoveredData(member.report()))
                 .max(Comparator.comparing(
-                        (Member member) -> member.report().history().end().zxid()))
+                        (Member member) -> member.peer().history().end().zxid()))
                 .orElseThrow(() -> new IOException(
                         "No recovered server responds. Start the survivor, and name it with --server."));
-        Ensemble next = ServerStatus.membership(source.peer()).withHostsOf(local.members());
+        Ensemble next = source.peer().members().withHostsOf(local.members());
         if (next.peer(local.id()) == null) {
             throw new IOException("The list of " + source.name() + " has no server " + local.id()
                     + ". Add this server with paddock member join.");
         }
         local.requireWritable(next);
-        long epoch = source.report().recoveredEpoch();
+        long epoch = source.peer().recoveredEpoch();
         terminal.println("This server joins " + source.name() + ", which was recovered in epoch " + epoch
                 + ". It will set any older data aside.");
         printMembers(next, terminal);
@@ -246,9 +247,9 @@ public final class RecoverCommand implements Subcommand {
     }
 
     private static boolean hasRecoveredData(ServerStatus server) {
-        return server.recoveredEpoch() > 0
-                && server.history() != null
-                && server.history().end().epoch() >= server.recoveredEpoch()
-                && ServerStatus.membership(server.peer()) != null;
+        return server.peer().recoveredEpoch() > 0
+                && server.peer().history() != null
+                && server.peer().history().end().epoch() >= server.peer().recoveredEpoch()
+                && server.peer().members() != null;
     }
 }

@@ -1,13 +1,13 @@
 package io.paddock.server.command.recover;
 
 import io.paddock.common.DurableFiles;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import java.io.IOException;
@@ -22,7 +22,7 @@ record StoppedMember(Path file, ServerConfig config) {
     private static final Pattern PROPERTY = Pattern.compile("(?<!\\S)-D([^\\s=]+)=(\\S*)");
 
     static StoppedMember read(Terminal terminal) throws IOException {
-        Path file = LocalConfig.read(terminal).file();
+        Path file = LocalConfig.read(terminal.environment()).file();
         if (file == null) {
             throw new IOException("There is no zoo.cfg. Pass --config.");
         }

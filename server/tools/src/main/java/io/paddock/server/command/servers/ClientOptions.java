@@ -3,6 +3,7 @@ package io.paddock.server.command.servers;
 import io.paddock.common.TextFile;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.remote.ClientSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,6 +6,12 @@ import io.paddock.client.ConnectString.Server;
 import io.paddock.common.login.JaasSection;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.MemberSearch;
+import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -72,7 +78,7 @@ public final class ServerOptions extends ClientOptions {
         List<URI> urls = new ArrayList<>();
         LocalConfig local = null;
         if (server == null) {
-            local = LocalConfig.read(terminal);
+            local = LocalConfig.read(terminal.environment());
             addresses.add(local.clientAddress());
         } else if (!server.contains("://")) {
             addresses.addAll(connectString(server));
@@ -128,7 +134,8 @@ public final class ServerOptions extends ClientOptions {
             settings = read(terminal);
             if (server == null) {
                 // The local address is the plaintext port if there is one, whatever the clients' properties say.
-                settings = settings.forPort(LocalConfig.read(terminal).values().isSecure());
+                settings = settings.forPort(
+                        LocalConfig.read(terminal.environment()).values().isSecure());
             }
         }
         return settings;

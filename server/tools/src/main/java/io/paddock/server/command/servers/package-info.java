@@ -1,7 +1,2 @@
-/**
- * How subcommands reach servers: the common options, the search for an ensemble's members, and a client that sends admin commands
- * over the client port or HTTP.
- *
- * <p>Every wait has a time limit. Servers are queried in parallel, so that silent servers cost one timeout together.
- */
+/** The options for servers, TLS and credentials that the subcommands share. They lead to the classes of {@code remote}. */
 package io.paddock.server.command.servers;

@@ -1,9 +1,9 @@
 package io.paddock.server.command.session;
 
-import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Table;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

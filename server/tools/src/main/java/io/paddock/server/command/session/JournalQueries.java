@@ -1,13 +1,13 @@
 package io.paddock.server.command.session;
 
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.command.servers.AdminClient;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.Members;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.journal.ClientLoad;
 import io.paddock.server.journal.Excerpt;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.journal.story.ServerReport;
+import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -81,7 +81,7 @@ public final class JournalQueries {
             }
             return parser.apply(body);
         } catch (IllegalArgumentException refused) {
-            boolean isUnknown = ServerStatus.lacksCommand(refused.getMessage());
+            boolean isUnknown = StatusParser.lacksCommand(refused.getMessage());
             throw new IOException(
                     isUnknown ? "The server runs ZooKeeper or an earlier release." : refused.getMessage(), refused);
         }

@@ -1,9 +1,6 @@
 package io.paddock.server.command.session;
 
 import io.paddock.server.admin.sessions.SessionCommands;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.Members;
-import io.paddock.server.command.servers.Parallel;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -12,6 +9,9 @@ import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.journal.ClientLoad;
 import io.paddock.server.journal.SessionId;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Parallel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

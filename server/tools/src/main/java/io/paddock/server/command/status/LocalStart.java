@@ -1,8 +1,8 @@
 package io.paddock.server.command.status;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class LocalStart {
     /** Returns the rows, with the local server's changed if that server is loading its data. */
     static List<ServerRow> addTo(List<ServerRow> rows, Terminal terminal) {
         try {
-            LocalConfig config = LocalConfig.read(terminal);
+            LocalConfig config = LocalConfig.read(terminal.environment());
             Server address = config.clientAddress();
             String progress = progress(config.dataDir().resolve(FILE_NAME));
             return rows.stream()

@@ -1,8 +1,8 @@
 package io.paddock.server.command.status;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.ServerStatus.Space;
-import io.paddock.server.command.servers.Member;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.remote.Member;
 import io.paddock.server.zab.history.HistoryReport;
 
 /**
@@ -47,18 +47,18 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usag
     String release() {
         return "ZooKeeper".equals(product())
                 ? member.report().version()
-                : member.report().facts().release();
+                : member.peer().facts().release();
     }
 
     /** A server that is not serving reports the end of its log, by which an operator chooses the survivor. */
     String zxid() {
-        HistoryReport history = member.isServing() ? null : member.report().history();
+        HistoryReport history = member.isServing() ? null : member.peer().history();
         long zxid = history == null ? member.report().zxid() : history.end().zxid();
         return zxid >= 0 ? Zxid.toHex(zxid) : null;
     }
 
     Long observerLagMs() {
-        return member.report().observerLagMs() >= 0 ? member.report().observerLagMs() : null;
+        return member.peer().observerLagMs() >= 0 ? member.peer().observerLagMs() : null;
     }
 
     Long znodes() {

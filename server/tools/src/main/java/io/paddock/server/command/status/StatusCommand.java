@@ -1,8 +1,6 @@
 package io.paddock.server.command.status;
 
-import io.paddock.server.admin.ServerStatus.Resource;
-import io.paddock.server.command.servers.MemberSearch;
-import io.paddock.server.command.servers.Members;
+import io.paddock.server.admin.status.Space.Resource;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -10,6 +8,8 @@ import io.paddock.server.command.terminal.Table;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.MemberSearch;
+import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

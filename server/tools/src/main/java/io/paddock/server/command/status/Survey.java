@@ -2,15 +2,15 @@ package io.paddock.server.command.status;
 
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.admin.ServerStatus.Space;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.Members;
-import io.paddock.server.command.servers.Parallel;
-import io.paddock.server.doctor.probe.Lag;
-import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.Lag;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Parallel;
+import io.paddock.server.remote.Probe;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -82,11 +82,14 @@ final class Survey {
         boolean isPaddock = member.status().isPaddock();
         String used = isPaddock ? probe.askIfAllowed(member.address(), "used") : "";
         String metrics = used.isEmpty() ? probe.askIfAllowed(member.address(), "mntr") : "";
-        Space usage = used.isEmpty() ? Space.ofMetrics(metrics) : Space.ofUsed(used);
+        Space usage = used.isEmpty()
+                ? Space.ofTree(StatusParser.metric("approximate_data_size", metrics))
+                : StatusParser.used(used);
         Map<Long, Boolean> inSync = new HashMap<>();
         // The first response is older than the timeout of a silent server, which the leader may have dropped since.
         EnsembleView view = isPaddock && isLeader(member)
-                ? new ServerStatus("", probe.askIfAllowed(member.address(), "peer")).view()
+                ? StatusParser.peer(probe.askIfAllowed(member.address(), "peer"))
+                        .view()
                 : null;
         if (view != null) {
             for (EnsembleView.Member learner : view.members()) {
@@ -96,7 +99,7 @@ final class Survey {
                 }
             }
         } else if (ensemble != null
-                && ServerStatus.metric("synced_followers", metrics) + 1
+                && StatusParser.metric("synced_followers", metrics) + 1
                         == ensemble.voters().size()) {
             // ZooKeeper only counts the followers, which identifies them if none is missing.
             ensemble.voters().forEach(id -> inSync.put(id, true));
@@ -153,7 +156,7 @@ final class Survey {
         return members.stream().noneMatch(Survey::isLeader)
                 && members.stream()
                         .filter(Survey::hasQuorum)
-                        .map(other -> other.report().view())
+                        .map(other -> other.peer().view())
                         .anyMatch(view -> view != null && view.leader() == member.id());
     }
 

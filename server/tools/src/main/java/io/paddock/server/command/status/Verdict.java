@@ -1,15 +1,15 @@
 package io.paddock.server.command.status;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.admin.ServerStatus.Resource;
-import io.paddock.server.admin.ServerStatus.Space;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.PolicyComparison;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.admin.status.Space.Resource;
 import io.paddock.server.command.terminal.Exit;
-import io.paddock.server.doctor.probe.Lag;
-import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.Lag;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.PolicyComparison;
+import io.paddock.server.remote.Status;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +28,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     private record Margin(Integer tolerated, String summary) {}
 
     private static final String NO_QUORUM = " Follow docs/runbooks/no-quorum.md.";
+    private static final String DISK_FULL = " See docs/runbooks/disk-full.md.";
+    private static final String HEAP_FULL = " See docs/runbooks/heap-full.md.";
 
     /** The ensemble is null for a standalone server, or if the membership is unknown. */
     static Verdict of(List<ServerRow> rows, Ensemble ensemble) {
@@ -38,7 +40,7 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         List<ServerRow> active = select(rows, row -> row.role().isActive());
         List<ServerRow> leaders = select(rows, row -> row.role() == Role.LEADER || row.role() == Role.STANDALONE);
         long recovered = rows.stream()
-                .mapToLong(row -> row.member().report().recoveredEpoch())
+                .mapToLong(row -> row.member().peer().recoveredEpoch())
                 .max()
                 .orElse(0);
         List<ServerRow> second =
@@ -67,7 +69,11 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
                 .findFirst()
                 .orElse(null);
         if (full != null) {
-            problems.add(0, full.restriction() + runbook(full.isRestrictedByDisk()));
+            problems.add(
+                    0,
+                    full.restriction()
+                            + (full.shortage().involvesTree() ? HEAP_FULL : "")
+                            + (full.shortage().involvesDisk() ? DISK_FULL : ""));
         }
         boolean refusesAll = active.stream().allMatch(row -> row.member().isDrained())
                 && rows.stream().noneMatch(row -> row.role().isUncertain());
@@ -188,11 +194,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         }
         row.usage().resources().stream()
                 .filter(Resource::isLow)
-                .forEach(low -> problems.add(name + " is low on space. " + low.line() + "." + runbook(low.isDisk())));
-    }
-
-    private static String runbook(boolean disk) {
-        return disk ? " See docs/runbooks/disk-full.md." : " See docs/runbooks/heap-full.md.";
+                .forEach(low -> problems.add(
+                        name + " is low on space. " + low.line() + "." + (low.isDisk() ? DISK_FULL : HEAP_FULL)));
     }
 
     /** Returns the rest of a sentence about the server, or null if it is well. */

@@ -5,9 +5,9 @@ import io.paddock.server.admin.Version;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.local.WindowsServer;
 import io.paddock.server.command.local.WindowsSettings;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.LocalConfig;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +96,7 @@ public final class WindowsMain {
     }
 
     private int controlServer(String action) throws IOException, InterruptedException {
-        LocalConfig config = LocalConfig.read(terminal);
+        LocalConfig config = LocalConfig.read(terminal.environment());
         if (!action.matches("stop|status")) {
             settings.checkDefaults();
             if (config.file() != null) {
@@ -182,7 +182,9 @@ public final class WindowsMain {
                 List.of(
                         "-server",
                         server.isEmpty()
-                                ? LocalConfig.read(terminal).clientAddress().toString()
+                                ? LocalConfig.read(terminal.environment())
+                                        .clientAddress()
+                                        .toString()
                                 : server));
         return runMainClass("zkCli", words);
     }

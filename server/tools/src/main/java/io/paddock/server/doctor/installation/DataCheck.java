@@ -1,7 +1,7 @@
 package io.paddock.server.doctor.installation;
 
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.doctor.probe.HeapNeed;
+import io.paddock.server.doctor.checks.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.metrics.Metrics;

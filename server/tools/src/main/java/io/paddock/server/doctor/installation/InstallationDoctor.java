@@ -3,7 +3,7 @@ package io.paddock.server.doctor.installation;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
-import io.paddock.server.doctor.probe.IndispensableVoters;
+import io.paddock.server.doctor.checks.IndispensableVoters;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import java.io.IOException;

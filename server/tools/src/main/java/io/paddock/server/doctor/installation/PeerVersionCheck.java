@@ -2,16 +2,17 @@ package io.paddock.server.doctor.installation;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.tls.TlsContext;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.MemberSearch;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.doctor.probe.Create2Advice;
-import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.probe.Status;
-import io.paddock.server.doctor.probe.ZooKeeperVersion;
+import io.paddock.server.doctor.checks.Create2Advice;
+import io.paddock.server.doctor.checks.MigrationAdvice;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.MemberSearch;
+import io.paddock.server.remote.Probe;
+import io.paddock.server.remote.Status;
+import io.paddock.server.remote.ZooKeeperVersion;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -55,7 +56,7 @@ final class PeerVersionCheck {
                         "The configuration does not name this server's client port.",
                         REMEDY);
             } else if (status.isServing()) {
-                status.checkVersion(report);
+                MigrationAdvice.report(status, report);
                 checkCreate2(status, properties, report);
             } else {
                 report.skip(Check.VERSION, status.server(), status.problem(), REMEDY);

@@ -4,7 +4,7 @@ import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.limits.SpaceConfig;
-import io.paddock.server.doctor.probe.HeapNeed;
+import io.paddock.server.doctor.checks.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.runtime.settings.CoreSettings;

@@ -4,7 +4,7 @@ import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.doctor.probe.CertificateExpiry;
+import io.paddock.server.doctor.checks.CertificateExpiry;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.ensemble.Ensemble;

@@ -3,20 +3,19 @@ package io.paddock.server.doctor.running;
 import io.paddock.client.Client;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.admin.policy.PolicyStatus;
-import io.paddock.server.command.servers.ClientSettings;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.MemberSearch;
-import io.paddock.server.command.servers.Members;
-import io.paddock.server.command.servers.PolicyComparison;
-import io.paddock.server.doctor.probe.Create2Advice;
-import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.doctor.checks.Create2Advice;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.MemberSearch;
+import io.paddock.server.remote.Members;
+import io.paddock.server.remote.PolicyComparison;
+import io.paddock.server.remote.Probe;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -167,7 +166,7 @@ public final class EnsembleDoctor {
                     .run(target.chroot().isEmpty() ? "/" : target.chroot(), settings.usesSasl(), report);
         }
         boolean hasPolicy = serving.stream()
-                .map(each -> PolicyStatus.parse(each.member().peer()))
+                .map(each -> each.member().peer().policy())
                 .allMatch(policy -> policy != null && policy.enforced());
         checks.report(report, hasPolicy);
         return checks.treeBytes();

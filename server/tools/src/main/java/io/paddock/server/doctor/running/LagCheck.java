@@ -2,11 +2,11 @@ package io.paddock.server.doctor.running;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.Zxid;
-import io.paddock.server.doctor.probe.Lag;
-import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
+import io.paddock.server.remote.Lag;
+import io.paddock.server.remote.Probe;
+import io.paddock.server.remote.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

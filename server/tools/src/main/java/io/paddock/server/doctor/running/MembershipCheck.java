@@ -2,7 +2,7 @@ package io.paddock.server.doctor.running;
 
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.doctor.probe.IndispensableVoters;
+import io.paddock.server.doctor.checks.IndispensableVoters;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
@@ -137,7 +137,7 @@ final class MembershipCheck {
     }
 
     private static void checkFollowers(RunningServer leader, int voters, Report report) {
-        EnsembleView view = leader.member().report().view();
+        EnsembleView view = leader.member().peer().view();
         double inSync = view != null ? view.votersInSync() : leader.metric("synced_followers") + 1;
         if (inSync < voters) {
             report.warning(

@@ -2,13 +2,14 @@ package io.paddock.server.doctor.running;
 
 import io.paddock.client.ConnectString;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Probe;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,20 +27,21 @@ record RunningServer(
         Ensemble members,
         Map<String, String> metrics,
         Map<String, String> environment,
-        String space) {
+        Space space) {
 
     private static final Pattern PAIR = Pattern.compile("(?m)^([^=\t\n]+)[=\t](.*)$");
 
     static RunningServer query(Member member, Probe probe, Report report) {
         Status status = member.status();
-        String space = status.isPaddock() ? probe.askIfAllowed(status.server(), "used") : "";
+        Space space = status.isPaddock() ? StatusParser.used(probe.askIfAllowed(status.server(), "used")) : Space.NONE;
         String conf = ask(probe, status, "conf", Check.CONFIG_MISMATCH, "Its configuration was not compared.", report);
         String metrics =
                 ask(probe, status, "mntr", Check.FSYNC, "Its fsync time and other metrics are unknown.", report);
-        String environment =
-                !space.isEmpty() ? "" : ask(probe, status, "envi", Check.HEAP, "Its heap size is unknown.", report);
+        String environment = !space.resources().isEmpty()
+                ? ""
+                : ask(probe, status, "envi", Check.HEAP, "Its heap size is unknown.", report);
         return new RunningServer(
-                member, pairs(conf), ServerStatus.membership(conf), pairs(metrics), pairs(environment), space);
+                member, pairs(conf), StatusParser.membership(conf), pairs(metrics), pairs(environment), space);
     }
 
     private static String ask(
@@ -83,7 +85,7 @@ record RunningServer(
 
     /** False for ZooKeeper, and for the Paddock releases that have neither space limits nor pages of children. */
     boolean reportsSpace() {
-        return !space.isEmpty();
+        return !space.resources().isEmpty();
     }
 
     /** Returns the first of these metrics that the server has, or NaN, which fails every comparison. */

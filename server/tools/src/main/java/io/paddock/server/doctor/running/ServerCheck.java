@@ -1,14 +1,15 @@
 package io.paddock.server.doctor.running;
 
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus.Resource;
-import io.paddock.server.admin.ServerStatus.Space;
 import io.paddock.server.admin.SpaceReport;
-import io.paddock.server.doctor.probe.CertificateExpiry;
-import io.paddock.server.doctor.probe.HeapNeed;
-import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.admin.status.Space.Resource;
+import io.paddock.server.doctor.checks.CertificateExpiry;
+import io.paddock.server.doctor.checks.HeapNeed;
+import io.paddock.server.doctor.checks.MigrationAdvice;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
+import io.paddock.server.remote.Probe;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.tree.Footprint;
 import java.io.IOException;
@@ -29,7 +30,7 @@ record ServerCheck(RunningServer server, Report report) {
 
     /** The size of the tree comes from the scan, and is 0 without one. */
     void run(Probe probe, long scannedTreeBytes) {
-        server.status().checkVersion(report);
+        MigrationAdvice.report(server.status(), report);
         if (server.status().mode() == Mode.READ_ONLY) {
             report.blocker(
                     Check.AVAILABILITY,
@@ -85,7 +86,7 @@ record ServerCheck(RunningServer server, Report report) {
     }
 
     private void checkPaddockSpace() {
-        Space space = Space.ofUsed(server.space());
+        Space space = server.space();
         for (Resource row : space.resources()) {
             double percentMax = row.isHeap() ? HEAP_PERCENT_MAX : 100 * SpaceReport.WARN_SHARE;
             if (row.percent() != null && row.percent() >= percentMax) {
@@ -97,12 +98,14 @@ record ServerCheck(RunningServer server, Report report) {
             }
         }
         if (space.restriction() != null) {
-            boolean disk = space.isRestrictedByDisk();
+            boolean disk = space.shortage().involvesDisk();
             report.blocker(
                     disk ? Check.DISK : Check.HEAP,
                     server.address(),
                     space.restriction(),
-                    "paddock status shows which servers are full. " + (disk ? DISK_REMEDY : HEAP_REMEDY));
+                    "paddock status shows which servers are full."
+                            + (space.shortage().involvesTree() ? " " + HEAP_REMEDY : "")
+                            + (disk ? " " + DISK_REMEDY : ""));
         }
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.backup.BackupActions;
 import io.paddock.server.backup.BackupCall;
-import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,18 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.paddock.server.command.terminal.Terminal;
-import java.io.IOException;
+import io.paddock.server.remote.AdminClient;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,22 +54,6 @@ class AdminClientTest {
         if (server != null) {
             server.stop(0);
         }
-    }
-
-    @Test
-    void aTlsOnlyLocalServerKeepsThePasswordFromOtherHostsHttpPorts() throws IOException {
-        ClientSettings settings =
-                ClientSettings.read(null, new Properties(), "digest super:pw").forPort(true);
-
-        assertThat(HttpRoute.found(URI.create("http://zk2:8080"), settings, false)
-                        .sendsPassword())
-                .isFalse();
-        assertThat(HttpRoute.found(URI.create("https://zk2:8080"), settings, false)
-                        .sendsPassword())
-                .isTrue();
-        assertThat(HttpRoute.found(URI.create("http://localhost:8080"), settings, true)
-                        .sendsPassword())
-                .isTrue();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.admin.Version;
 import io.paddock.server.command.local.ScriptStatus;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.Member;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
 import java.net.InetAddress;

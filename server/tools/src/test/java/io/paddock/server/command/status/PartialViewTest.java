@@ -3,13 +3,14 @@ package io.paddock.server.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.command.servers.ClientSettings;
-import io.paddock.server.command.servers.Member;
-import io.paddock.server.command.servers.Members;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.terminal.Exit;
-import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -53,11 +54,15 @@ class PartialViewTest {
     private static Member member(long id, String response) {
         Server server = new Server("zk" + id, 2181);
         Status status = switch (response) {
-            case "refused" -> new Status(server, "", new IOException("Refused.", new ConnectException()));
-            case "silent" -> new Status(server, "", new IOException("No answer.", new SocketTimeoutException()));
-            case "leader" -> new Status(server, "Mode: leader\n", null);
-            default -> new Status(server, "Mode: follower\n", null);
+            case "refused" -> Status.failed(server, new IOException("Refused.", new ConnectException()));
+            case "silent" -> Status.failed(server, new IOException("No answer.", new SocketTimeoutException()));
+            case "leader" -> Status.of(server, "Mode: leader\n");
+            default -> Status.of(server, "Mode: follower\n");
         };
-        return new Member(id, null, status, response.equals("follows3") ? "Epoch: 1\nLeader: 3\n" : "", null);
+        return new Member(
+                id,
+                null,
+                status.withPeer(StatusParser.peer(response.equals("follows3") ? "Epoch: 1\nLeader: 3\n" : "")),
+                null);
     }
 }

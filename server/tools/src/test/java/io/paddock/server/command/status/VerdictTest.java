@@ -3,11 +3,12 @@ package io.paddock.server.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.admin.ServerStatus.Space;
-import io.paddock.server.command.servers.Member;
+import io.paddock.server.admin.status.Space;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.terminal.Exit;
-import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,13 +54,13 @@ class VerdictTest {
                 Disk of dataLogDir: 9.9 GB of 10.0 GB (99%), 100 MB free, reserve 64.0 MB
                 Low: Disk of dataLogDir
                 """;
-        assertThat(Space.ofUsed(used))
+        assertThat(StatusParser.used(used))
                 .returns(20L, space -> space.tree().percent())
                 .returns(99L, space -> space.disk().percent());
-        Verdict low = Verdict.of(List.of(row(1, Role.STANDALONE, Space.ofUsed(used))), null);
+        Verdict low = Verdict.of(List.of(row(1, Role.STANDALONE, StatusParser.used(used))), null);
         assertThat(low.exit()).isEqualTo(Exit.WARNING);
         assertThat(low.problems()).singleElement().asString().contains("Disk of dataLogDir: 9.9 GB");
-        Space full = Space.ofUsed(used + "Out of disk space: all writes fail, except for deletes.\n");
+        Space full = StatusParser.used(used + "Out of disk space: all writes fail, except for deletes.\n");
         assertThat(Verdict.of(List.of(row(1, Role.STANDALONE, full)), null).exit())
                 .isEqualTo(Exit.CRITICAL);
     }
@@ -69,8 +70,8 @@ class VerdictTest {
         List<ServerRow> rows = new ArrayList<>();
         for (Role role : List.of(Role.LEADER, Role.FOLLOWER, Role.FOLLOWER)) {
             Member member = row(rows.size(), role, Space.NONE).member();
-            Status old = new Status(
-                    member.address(), "Zookeeper version: 3.4.6-1569965, built on\nMode: " + role.text(), null);
+            Status old =
+                    Status.of(member.address(), "Zookeeper version: 3.4.6-1569965, built on\nMode: " + role.text());
             rows.add(new ServerRow(member.withStatus(old), role, null, false, Space.NONE, null));
         }
         assertThat(Verdict.of(rows, null).exit()).isEqualTo(Exit.OK);
@@ -85,11 +86,10 @@ class VerdictTest {
         Server address = new Server("zk" + id, 2181);
         Status status = switch (role) {
             case UNKNOWN -> null;
-            case DOWN, UNREACHABLE -> new Status(address, "", new IOException("No answer."));
-            case NOT_SERVING ->
-                new Status(address, "This ZooKeeper instance is not currently serving requests\n", null);
-            default -> new Status(address, "Mode: " + role.text() + "\n", null);
+            case DOWN, UNREACHABLE -> Status.failed(address, new IOException("No answer."));
+            case NOT_SERVING -> Status.of(address, "This ZooKeeper instance is not currently serving requests\n");
+            default -> Status.of(address, "Mode: " + role.text() + "\n");
         };
-        return new ServerRow(new Member(id, address, status, "", null), role, null, false, usage, null);
+        return new ServerRow(new Member(id, address, status, null), role, null, false, usage, null);
     }
 }

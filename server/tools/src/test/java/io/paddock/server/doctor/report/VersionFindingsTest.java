@@ -3,8 +3,9 @@ package io.paddock.server.doctor.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.doctor.probe.Create2Advice;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.doctor.checks.Create2Advice;
+import io.paddock.server.doctor.checks.MigrationAdvice;
+import io.paddock.server.remote.Status;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ class VersionFindingsTest {
     @CsvSource({"3.7.2, true", "3.8.3, true", "3.8.4, false", "3.9.1, true", "3.9.2, false", "3.10.0, false"})
     void releasesWhoseWatchesNeedNoPermission(String version, boolean named) {
         Report report = new Report(version);
-        status(version).checkVersion(report);
+        MigrationAdvice.report(status(version), report);
         assertThat(report.findings().stream()
                         .anyMatch(finding -> finding.message().contains("need read permission")))
                 .isEqualTo(named);
@@ -53,6 +54,6 @@ class VersionFindingsTest {
     }
 
     private static Status status(String version) {
-        return new Status(new Server("localhost", 2181), "Zookeeper version: " + version + "-abc, built on\n", null);
+        return Status.of(new Server("localhost", 2181), "Zookeeper version: " + version + "-abc, built on\n");
     }
 }

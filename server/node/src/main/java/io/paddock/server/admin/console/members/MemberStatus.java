@@ -1,7 +1,7 @@
 package io.paddock.server.admin.console.members;
 
 import io.paddock.server.admin.PeerFacts;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.ServerStatus;
 import java.net.InetSocketAddress;
 
 /**
@@ -18,13 +18,12 @@ public record MemberStatus(
         InetSocketAddress host, String mode, long zxid, long received, String zooKeeper, PeerFacts facts, long atMs) {
 
     /**
-     * Returns null if {@code srvr} is no response to that command.
+     * Returns null unless the status is that of a server.
      *
-     * @param peer the response to that command; null if it was not sent
+     * @param peer the response to {@code peer}; null if it was not sent
      */
-    static MemberStatus of(InetSocketAddress host, String srvr, String peer, long atMs) {
-        ServerStatus status = new ServerStatus(srvr, peer == null ? "" : peer);
-        PeerFacts facts = peer == null ? null : status.facts();
+    static MemberStatus of(InetSocketAddress host, ServerStatus status, String peer, long atMs) {
+        PeerFacts facts = peer == null ? null : PeerFacts.parse(peer);
         if (!status.isServing()) {
             return status.isRunning() ? new MemberStatus(host, null, 0, 0, null, facts, atMs) : null;
         }

@@ -1,8 +1,9 @@
 package io.paddock.server.admin.console.members;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.admin.ServerView;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
@@ -133,7 +134,8 @@ public final class OtherMembers {
     /** ZooKeeper logs a warning for each command that it does not know, so only Paddock gets {@code peer}. */
     private MemberStatus statusOf(Peer peer, StatusPorts.Port port, String srvr) throws IOException {
         String facts = null;
-        if (new ServerStatus(srvr, "").isPaddock()) {
+        ServerStatus status = StatusParser.srvr(srvr);
+        if (status.isPaddock()) {
             try (Socket socket = new Socket()) {
                 socket.connect(port.address(), CONNECT_MS_MAX);
                 facts = send("peer", socket, port);
@@ -141,7 +143,7 @@ public final class OtherMembers {
         }
         InetSocketAddress host = new InetSocketAddress(peer.addresses().get(0).host(), 0);
         boolean failed = host.isUnresolved() || (facts != null && facts.isEmpty());
-        return failed ? null : MemberStatus.of(host, srvr, facts, System.currentTimeMillis());
+        return failed ? null : MemberStatus.of(host, status, facts, System.currentTimeMillis());
     }
 
     private List<StatusPorts.Port> portsOf(Peer peer) {

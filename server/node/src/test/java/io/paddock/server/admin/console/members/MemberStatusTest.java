@@ -3,7 +3,7 @@ package io.paddock.server.admin.console.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -28,19 +28,20 @@ class MemberStatusTest {
 
     @Test
     void aServerIsUnderstoodByItsAnswerToSrvr() {
-        assertThat(new ServerStatus(SRVR, "").isPaddock()).isFalse();
-        assertThat(MemberStatus.of(REMOTE, SRVR, null, 7))
+        assertThat(StatusParser.srvr(SRVR).isPaddock()).isFalse();
+        assertThat(MemberStatus.of(REMOTE, StatusParser.srvr(SRVR), null, 7))
                 .isEqualTo(new MemberStatus(REMOTE, "follower", 0x30000002aL, 1203, "3.9.5", null, 7));
-        assertThat(MemberStatus.of(REMOTE, SRVR.replace("1203", "9".repeat(30)), null, 7))
+        assertThat(MemberStatus.of(REMOTE, StatusParser.srvr(SRVR.replace("1203", "9".repeat(30))), null, 7))
                 .isNull();
     }
 
     @Test
     void aServerWithoutAQuorumCanStillBeAskedForItsJournal() {
-        assertThat(new ServerStatus(NOT_SERVING, "").isPaddock()).isFalse();
-        assertThat(new ServerStatus(NOT_SERVING + "It has no leader\n", "").isPaddock())
+        assertThat(StatusParser.srvr(NOT_SERVING).isPaddock()).isFalse();
+        assertThat(StatusParser.srvr(NOT_SERVING + "It has no leader\n").isPaddock())
                 .isTrue();
-        MemberStatus status = MemberStatus.of(REMOTE, NOT_SERVING, "Release: 1\nAdminServer: http port 8080\n", 7);
+        MemberStatus status =
+                MemberStatus.of(REMOTE, StatusParser.srvr(NOT_SERVING), "Release: 1\nAdminServer: http port 8080\n", 7);
         assertThat(status.serves()).isFalse();
         assertThat(status.whyNoAdminServer()).isNull();
     }
@@ -48,7 +49,8 @@ class MemberStatusTest {
     @Test
     void anAdminServerOnTheLoopbackOfAnotherMachineIsNotTried() {
         String peer = "Release: 1\nAdminServer: http port 8080, loopback only\n";
-        assertThat(MemberStatus.of(REMOTE, SRVR, peer, 7).whyNoAdminServer()).contains("admin.serverAddress");
+        assertThat(MemberStatus.of(REMOTE, StatusParser.srvr(SRVR), peer, 7).whyNoAdminServer())
+                .contains("admin.serverAddress");
     }
 
     @Test

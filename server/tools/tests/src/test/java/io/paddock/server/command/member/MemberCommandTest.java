@@ -14,7 +14,7 @@ import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
-import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.remote.Probe;
 import io.paddock.server.runtime.PaddockServer;
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;

@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.Reconfiguration;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
-import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.remote.Probe;
 import io.paddock.server.runtime.PaddockServer;
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FourLetterWord;
@@ -174,11 +175,11 @@ class TwoSitesTest {
     }
 
     private Ensemble members() throws IOException {
-        return ServerStatus.membership(ask(2, "peer"));
+        return StatusParser.membership(ask(2, "peer"));
     }
 
     private long lagMs(int id) throws IOException {
-        return new ServerStatus("", ask(id, "peer")).observerLagMs();
+        return StatusParser.peer(ask(id, "peer")).observerLagMs();
     }
 
     private String run(int exitCode, String command) throws InterruptedException {

@@ -2,7 +2,7 @@ package io.paddock.tests.tools.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.testsupport.Eventually;
@@ -56,7 +56,8 @@ class RecoverTest {
         // Both observers need data from before the recovery.
         Eventually.eventually(
                 LIMIT,
-                () -> assertThat(new ServerStatus(ensemble.server(3).ask("srvr"), "").zxid())
+                () -> assertThat(StatusParser.srvr(ensemble.server(3).ask("srvr"))
+                                .zxid())
                         .isGreaterThanOrEqualTo(oldToken));
     }
 

@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.common.protocol.AdminRequest;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;

@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.paddock.common.protocol.AdminRequest;
@@ -32,7 +32,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         boolean accept(Map<String, Object> fields) throws IOException;
     }
 
-    static final String DEFAULT_PATH = "/commands";
+    public static final String DEFAULT_PATH = "/commands";
 
     /** The longest silence, and the longest time for a whole response that is not streamed. A drain takes up to 15 s, and may wait for others. */
     static final Duration RESPONSE_LIMIT = Duration.ofSeconds(90);

@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import java.io.IOException;
 import java.time.Duration;

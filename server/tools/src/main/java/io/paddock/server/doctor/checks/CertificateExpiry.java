@@ -1,4 +1,4 @@
-package io.paddock.server.doctor.probe;
+package io.paddock.server.doctor.checks;
 
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;

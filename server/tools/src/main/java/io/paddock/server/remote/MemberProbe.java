@@ -1,12 +1,12 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.admin.status.PeerReport;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -44,11 +44,11 @@ record MemberProbe(Probe probe, ClientSettings settings) {
     private Reply ask(Server address) {
         Status status = probe.statusOf(address);
         String peer = status.report().isPaddock() ? probe.askIfAllowed(address, "peer") : "";
-        ServerStatus said = new ServerStatus(status.response(), peer);
-        if (said.isServing() && said.mode() != Mode.STANDALONE && said.id() == Member.UNKNOWN_ID) {
-            said = new ServerStatus(status.response(), probe.askIfAllowed(address, "conf"));
+        PeerReport report = StatusParser.peer(peer);
+        if (status.isServing() && status.mode() != Mode.STANDALONE && report.id() == Member.UNKNOWN_ID) {
+            report = StatusParser.peer(peer + probe.askIfAllowed(address, "conf"));
         }
-        return new Reply(new Member(said.id(), address, status, peer, null), ServerStatus.membership(said.peer()));
+        return new Reply(new Member(report.id(), address, status.withPeer(report), null), report.members());
     }
 
     /** Prefers the client port, which tells more. It may be out of reach, or use TLS. */
@@ -56,15 +56,14 @@ record MemberProbe(Probe probe, ClientSettings settings) {
         AdminClient admin = new AdminClient(url, settings);
         Map<String, Object> config = admin.query("configuration");
         if (config.get("error") instanceof String error) {
-            return new Reply(new Member(Member.UNKNOWN_ID, null, new Status(null, error, null), "", url), null);
+            return new Reply(new Member(Member.UNKNOWN_ID, null, Status.of(null, error), url), null);
         }
-        Map<String, Object> response = admin.query("server_stats");
-        if (!(response.get("server_stats") instanceof Map<?, ?> stats
-                && stats.get("last_processed_zxid") instanceof Long zxid)) {
+        ServerStatus stats = StatusParser.serverStats(admin.query("server_stats"));
+        if (!stats.isRunning()) {
             throw new IOException(url + " did not respond to server_stats like an AdminServer.");
         }
         // A standalone server reports the ID 0, which a member can have too.
-        boolean isStandalone = Mode.STANDALONE.text().equals(stats.get("server_state"));
+        boolean isStandalone = stats.mode() == Mode.STANDALONE;
         long id = config.get("server_id") instanceof Long number && !(isStandalone && number == 0)
                 ? number
                 : Member.UNKNOWN_ID;
@@ -75,10 +74,7 @@ record MemberProbe(Probe probe, ClientSettings settings) {
                 return new Reply(member.withId(id).withUrl(url), reply.ensemble());
             }
         }
-        String srvr = "Zookeeper version: " + response.get("version") + "\nConnections: "
-                + stats.get("num_alive_client_connections") + "\nZxid: 0x" + Long.toHexString(zxid) + "\nMode: "
-                + stats.get("server_state") + "\nNode count: " + response.get("node_count") + "\n";
-        return new Reply(new Member(id, null, new Status(null, srvr, null), "", url), null);
+        return new Reply(new Member(id, null, new Status(null, stats, true, null), url), null);
     }
 
     private Reply askBySession(Member member) throws IOException, InterruptedException {
@@ -86,7 +82,7 @@ record MemberProbe(Probe probe, ClientSettings settings) {
                 settings.builder(member.address().toString(), ignored -> {}).open()) {
             Ensemble ensemble = null;
             try {
-                ensemble = ServerStatus.membership(
+                ensemble = StatusParser.membership(
                         client.blocking().await(client.getConfig()).text());
             } catch (ClientException unreadable) {
                 // The session may still have an ID.
@@ -98,7 +94,7 @@ record MemberProbe(Probe probe, ClientSettings settings) {
     }
 
     private static Reply failed(Server address, URI url, IOException failure) {
-        return new Reply(new Member(Member.UNKNOWN_ID, address, new Status(address, "", failure), "", url), null);
+        return new Reply(new Member(Member.UNKNOWN_ID, address, Status.failed(address, failure), url), null);
     }
 
     /** An address stays unresolved if its lookup fails or takes too long. */

@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.PeerFacts;
@@ -44,7 +44,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
         try {
             http = httpRoute(member);
         } catch (IOException outOfReach) {
-            if (member.report().facts().adminRequests() == null) {
+            if (member.peer().facts().adminRequests() == null) {
                 throw outOfReach;
             }
             http = AdminRoute.missing(outOfReach.getMessage());
@@ -67,7 +67,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
                     .get(0)
                     .member();
         } catch (IOException noClientPort) {
-            member = new Member(Member.UNKNOWN_ID, null, null, "", url);
+            member = new Member(Member.UNKNOWN_ID, null, null, url);
         }
         AdminRoute http = url == null
                 ? AdminRoute.missing(
@@ -77,7 +77,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
     }
 
     private AdminRoute httpRoute(Member member) throws IOException {
-        PeerFacts facts = member.report().facts();
+        PeerFacts facts = member.peer().facts();
         if (facts.admin() == null) {
             throw new IOException("The AdminServer of " + member.name()
                     + (facts.release() == null
@@ -97,7 +97,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
                 new Server(viaLoopback ? "localhost" : host, facts.admin().port());
         URI url = URI.create((facts.admin().https() ? "https://" : "http://")
                 + admin
-                + Objects.requireNonNullElse(member.report().commandPath(), AdminClient.DEFAULT_PATH));
+                + Objects.requireNonNullElse(member.peer().commandPath(), AdminClient.DEFAULT_PATH));
         return HttpRoute.found(url, settings, isLocal);
     }
 

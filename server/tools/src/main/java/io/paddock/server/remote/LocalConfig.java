@@ -1,11 +1,10 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.Platform;
 import io.paddock.common.TextFile;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.runtime.scripts.ConfigQuery;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * The {@code zoo.cfg} of this machine, as the scripts read it: without validation.
@@ -22,8 +22,8 @@ import java.nio.file.Path;
 public record LocalConfig(Path file, ConfigQuery values) {
 
     /** Reads the file that {@code bin/paddock} has chosen. */
-    public static LocalConfig read(Terminal terminal) throws IOException {
-        return read(terminal.environment().getOrDefault("PADDOCK_CONFIG", ""));
+    public static LocalConfig read(Map<String, String> environment) throws IOException {
+        return read(environment.getOrDefault("PADDOCK_CONFIG", ""));
     }
 
     /** An empty name stands for the built-in defaults. */
@@ -76,6 +76,6 @@ public record LocalConfig(Path file, ConfigQuery values) {
 
     /** Returns the number in {@code myid}, or {@link Member#UNKNOWN_ID}. */
     public long id() {
-        return ServerStatus.number(values.myid());
+        return StatusParser.number(values.myid());
     }
 }

@@ -1,9 +1,9 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.PeerFacts;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.admin.status.PeerReport;
+import io.paddock.server.admin.status.ServerStatus;
 import java.net.URI;
 
 /**
@@ -11,10 +11,9 @@ import java.net.URI;
  *
  * @param address its client port; null if that is unknown
  * @param status null if the server could not be asked, because no address is known
- * @param peer the response to Paddock's {@code peer}; empty for ZooKeeper
  * @param url the AdminServer that the user has named for this server, or null
  */
-public record Member(long id, Server address, Status status, String peer, URI url) {
+public record Member(long id, Server address, Status status, URI url) {
 
     public static final long UNKNOWN_ID = ServerStatus.UNKNOWN;
 
@@ -24,7 +23,11 @@ public record Member(long id, Server address, Status status, String peer, URI ur
     }
 
     public ServerStatus report() {
-        return new ServerStatus(status == null ? "" : status.response(), peer);
+        return status == null ? ServerStatus.NONE : status.report();
+    }
+
+    public PeerReport peer() {
+        return report().peer();
     }
 
     public boolean isServing() {
@@ -37,24 +40,25 @@ public record Member(long id, Server address, Status status, String peer, URI ur
     }
 
     public boolean isDrained() {
-        return report().facts().drained();
+        return peer().facts().drained();
     }
 
     /** Returns the TLS port that the server has announced, or null. */
-    Server tlsAddress() {
-        PeerFacts.AdminRequests offer = report().facts().adminRequests();
+    public Server tlsAddress() {
+        PeerFacts.AdminRequests offer = peer().facts().adminRequests();
         return offer == null || offer.tlsPort() == 0 ? null : new Server(address.host(), offer.tlsPort());
     }
 
+    /** Takes a newer response to {@code srvr}. */
     public Member withStatus(Status other) {
-        return new Member(id, address, other, peer, url);
+        return new Member(id, address, other.withPeer(peer()), url);
     }
 
     Member withId(long other) {
-        return new Member(other, address, status, peer, url);
+        return new Member(other, address, status, url);
     }
 
     Member withUrl(URI other) {
-        return new Member(id, address, status, peer, other);
+        return new Member(id, address, status, other);
     }
 }

@@ -1,4 +1,4 @@
-package io.paddock.server.doctor.probe;
+package io.paddock.server.doctor.checks;
 
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.flow.MemoryBudget;

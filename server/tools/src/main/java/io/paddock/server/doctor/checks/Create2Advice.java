@@ -1,8 +1,9 @@
-package io.paddock.server.doctor.probe;
+package io.paddock.server.doctor.checks;
 
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.remote.Status;
 import java.util.List;
 
 /** Recommends {@code paddock.keepCreate2InMulti} where it is useful and known to be safe (decision 0039). */

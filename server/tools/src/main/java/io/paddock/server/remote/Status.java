@@ -1,10 +1,11 @@
-package io.paddock.server.doctor.probe;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.tls.TlsRequired;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.doctor.report.Report;
+import io.paddock.server.admin.status.PeerReport;
+import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -14,12 +15,21 @@ import java.util.Optional;
 /**
  * A server's response to {@code srvr}, the only command that both products always allow.
  *
- * @param failure null if a response arrived
+ * @param hasResponse some text has arrived, though perhaps from another program
+ * @param failure null if the connection has ended normally
  */
-public record Status(Server server, String response, IOException failure) {
+public record Status(Server server, ServerStatus report, boolean hasResponse, IOException failure) {
 
-    public ServerStatus report() {
-        return new ServerStatus(response, "");
+    public static Status of(Server server, String srvr) {
+        return new Status(server, StatusParser.srvr(srvr), !srvr.isEmpty(), null);
+    }
+
+    public static Status failed(Server server, IOException failure) {
+        return new Status(server, ServerStatus.NONE, false, failure);
+    }
+
+    public Status withPeer(PeerReport peer) {
+        return new Status(server, report.withPeer(peer), hasResponse, failure);
     }
 
     public Mode mode() {
@@ -79,10 +89,5 @@ public record Status(Server server, String response, IOException failure) {
     /** ZooKeeper 3.4 has no command and no znode that lists the members. */
     public boolean hidesMembers() {
         return version().filter(version -> !version.revealsMembers()).isPresent();
-    }
-
-    /** Names the way to Paddock from an older ZooKeeper. */
-    public void checkVersion(Report report) {
-        version().ifPresent(version -> version.reportMigration(server, report));
     }
 }

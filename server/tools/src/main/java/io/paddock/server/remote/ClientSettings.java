@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.Client;
 import io.paddock.client.ClientBuilder;
@@ -9,7 +9,6 @@ import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.config.keys.Keys;
-import io.paddock.server.doctor.probe.Probe;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +107,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         return builder;
     }
 
-    boolean usesTls() {
+    public boolean usesTls() {
         return saysTls(properties);
     }
 

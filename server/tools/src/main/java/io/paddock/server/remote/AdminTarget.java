@@ -1,9 +1,8 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.login.JaasSection;
 import io.paddock.server.admin.PeerFacts;
-import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
@@ -52,7 +51,7 @@ record AdminTarget(Member member, LocalConfig local) {
 
     /** A server's principal names the host of its server line, even if a command reaches it at localhost. */
     private String kerberosHost() {
-        Ensemble ensemble = ServerStatus.membership(member.peer());
+        Ensemble ensemble = member.peer().members();
         Peer own = ensemble == null ? null : ensemble.peer(member.id());
         return member.address().host().equals("localhost") && own != null && !own.hasWildcard()
                 ? own.addresses().get(0).host()
@@ -101,6 +100,6 @@ record AdminTarget(Member member, LocalConfig local) {
     }
 
     private PeerFacts.AdminRequests offer() {
-        return member.report().facts().adminRequests();
+        return member.peer().facts().adminRequests();
     }
 }

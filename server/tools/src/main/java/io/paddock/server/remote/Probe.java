@@ -1,8 +1,8 @@
-package io.paddock.server.doctor.probe;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.client.FourLetterWord;
-import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.admin.status.StatusParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -40,16 +40,16 @@ public record Probe(SSLContext tls) {
 
     public Status statusOf(Server server) {
         try {
-            return new Status(server, ask(server, "srvr"), null);
+            return Status.of(server, ask(server, "srvr"));
         } catch (IOException e) {
-            return new Status(server, "", e);
+            return Status.failed(server, e);
         }
     }
 
     /** Returns the response. The message of the exception is a sentence for the report. */
     public String ask(Server server, String command) throws IOException {
         String response = retryIfClosed(() -> FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls));
-        if (ServerStatus.isNotAllowed(response)) {
+        if (StatusParser.isNotAllowed(response)) {
             throw new NotAllowed(command);
         }
         return response;

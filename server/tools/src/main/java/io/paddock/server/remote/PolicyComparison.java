@@ -1,4 +1,4 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.server.admin.policy.PolicyStatus;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ public final class PolicyComparison {
         List<String> problems = new ArrayList<>();
         Map<String, String> serversByPolicy = new LinkedHashMap<>();
         for (Member member : members) {
-            PolicyStatus policy = PolicyStatus.parse(member.peer());
+            PolicyStatus policy = member.peer().policy();
             if (policy != null) {
                 String text = (policy.enforced() ? "enforce " : "audit ") + policy.fingerprint();
                 serversByPolicy.merge(

@@ -1,4 +1,4 @@
-package io.paddock.server.doctor.probe;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.Zxid;

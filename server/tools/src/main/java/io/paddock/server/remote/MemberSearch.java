@@ -1,13 +1,11 @@
-package io.paddock.server.command.servers;
+package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.command.servers.MemberProbe.Reply;
-import io.paddock.server.doctor.probe.ClientAddresses;
-import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.remote.MemberProbe.Reply;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -57,7 +55,7 @@ public final class MemberSearch {
         this(addresses, urls, new MemberProbe(settings.probe(), settings));
         if (local != null && local.values().isMember()) {
             localId = local.id();
-            ensemble = ServerStatus.membership(local.values().memberLines());
+            ensemble = StatusParser.membership(local.values().memberLines());
             isFromFile = true;
         }
     }
@@ -74,7 +72,7 @@ public final class MemberSearch {
             throws InterruptedException {
         MemberSearch search = new MemberSearch(List.of(address), List.of(), new MemberProbe(probe, null));
         Map<Long, Member> byId = new LinkedHashMap<>();
-        byId.put(id, new Member(id, address, probe.statusOf(address), "", null));
+        byId.put(id, new Member(id, address, probe.statusOf(address), null));
         if (configured != null) {
             search.ensemble = configured;
             search.askUnnamed(byId);
@@ -133,7 +131,8 @@ public final class MemberSearch {
         return new Members(List.copyOf(members), ensemble, settings);
     }
 
-    AdminClient findAdmin() throws IOException, InterruptedException {
+    /** Returns the admin commands of one of the named servers. */
+    public AdminClient findAdmin() throws IOException, InterruptedException {
         if (!urls.isEmpty()) {
             return new AdminClient(urls.get(0), settings);
         }
@@ -167,7 +166,7 @@ public final class MemberSearch {
         List<Ensemble> stated = replies.stream()
                 .filter(reply -> reply.ensemble() != null)
                 .sorted(Comparator.comparing((Reply reply) -> reply.member().isServing())
-                        .thenComparing(reply -> reply.member().report().recoveredEpoch())
+                        .thenComparing(reply -> reply.member().peer().recoveredEpoch())
                         .thenComparing(reply -> reply.ensemble().version())
                         .reversed())
                 .map(Reply::ensemble)
@@ -226,14 +225,14 @@ public final class MemberSearch {
                 byId.put(id, reply.member().withId(id));
                 accepted.add(reply);
             } else { // The address leads to another server, as a load balancer's does.
-                byId.put(id, new Member(id, null, null, "", null));
+                byId.put(id, new Member(id, null, null, null));
             }
         }
         return accepted;
     }
 
     private void addUnasked(Map<Long, Member> byId) {
-        ensemble.peers().forEach(peer -> byId.putIfAbsent(peer.sid(), new Member(peer.sid(), null, null, "", null)));
+        ensemble.peers().forEach(peer -> byId.putIfAbsent(peer.sid(), new Member(peer.sid(), null, null, null)));
     }
 
     private Member identify(Member member) throws InterruptedException {

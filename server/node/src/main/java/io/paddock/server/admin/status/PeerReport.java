@@ -1,0 +1,35 @@
+package io.paddock.server.admin.status;
+
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.PeerFacts;
+import io.paddock.server.admin.policy.PolicyStatus;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.zab.history.HistoryReport;
+
+/**
+ * The response to Paddock's {@code peer}. ZooKeeper reports only its ID and the members, in {@code conf}. A number is {@link ServerStatus#UNKNOWN}
+ * if the server has not reported it.
+ *
+ * @param members null if the server has not listed them
+ * @param view null unless this is a Paddock server with a quorum; only the leader reports the number of voters
+ * @param history null for a standalone server, ZooKeeper, and Paddock up to 1.0.0
+ * @param commandPath the AdminServer's {@code admin.commandURL}, or null for the default
+ * @param policy null if the server reports no access policy
+ */
+public record PeerReport(
+        long id,
+        Ensemble members,
+        EnsembleView view,
+        HistoryReport history,
+        long observerLagMs,
+        String commandPath,
+        PolicyStatus policy,
+        PeerFacts facts) {
+
+    public static final PeerReport NONE = StatusParser.peer("");
+
+    /** Returns the epoch of the last {@code paddock recover} that the server knows, or 0. */
+    public long recoveredEpoch() {
+        return history == null ? 0 : Math.max(0, history.recoveredEpoch());
+    }
+}

@@ -1,0 +1,58 @@
+package io.paddock.server.admin.status;
+
+import io.paddock.server.admin.SpaceReport.Shortage;
+import io.paddock.server.space.SizeText;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A server's use of memory and disks.
+ *
+ * @param restriction the server's sentence on writes that fail for lack of space; null if none do
+ * @param shortage the cause of the restriction; null without one
+ */
+public record Space(List<Resource> resources, String restriction, Shortage shortage) {
+
+    public static final Space NONE = new Space(List.of(), null, null);
+
+    public enum Kind {
+        TREE,
+        HEAP,
+        DISK,
+        OTHER
+    }
+
+    /** A line of {@code used}, with a size such as {@code 1.5 MB}. A number is null without a limit, or if the release does not report it. */
+    public record Resource(
+            Kind kind, String line, String size, Long percent, Long bytes, Long limitBytes, boolean isLow) {
+        public boolean isHeap() {
+            return kind == Kind.HEAP;
+        }
+
+        public boolean isDisk() {
+            return kind == Kind.DISK;
+        }
+    }
+
+    /** ZooKeeper reports only the size of the paths and the data. A negative size is unknown. */
+    public static Space ofTree(long bytes) {
+        Resource tree = new Resource(Kind.TREE, "", SizeText.of(bytes), null, bytes, null, false);
+        return bytes < 0 ? NONE : new Space(List.of(tree), null, null);
+    }
+
+    public Resource tree() {
+        return fullest(Kind.TREE);
+    }
+
+    public Resource disk() {
+        return fullest(Kind.DISK);
+    }
+
+    private Resource fullest(Kind kind) {
+        return resources.stream()
+                .filter(each -> each.kind() == kind)
+                .max(Comparator.comparing(each -> Objects.requireNonNullElse(each.percent(), 0L)))
+                .orElse(new Resource(kind, "", null, null, null, null, false));
+    }
+}

@@ -1,0 +1,2 @@
+/** The checks that apply both to an installation and to a running ensemble. */
+package io.paddock.server.doctor.checks;
