@@ -169,8 +169,7 @@ public final class FastElection {
                     + " (if that voter is lost for good or has no weight, see docs/operations/membership.md)");
         } else if (candidacy != null && candidacy.blank()) {
             obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
-                    + " (zkServer-initialize.sh --force --myid=" + sid
-                    + " would let it vote, if there is nothing to lose)");
+                    + " (if they cannot, see docs/runbooks/no-quorum.md)");
         }
         List<Long> silent = silentVoters();
         List<Long> voteless = otherVoters(voter -> peer(voter).cannotVote());

@@ -86,7 +86,6 @@ final class NewEnsemble {
         return allHeardHaveNothing()
                 ? "this server has no data, and votes only after the others report that they have none either"
                 : "this server has no data but others do, so it waits for them to elect a leader"
-                        + " (zkServer-initialize.sh --force --myid=" + sid
-                        + " would let it vote, if there is nothing to lose)";
+                        + " (if they cannot, see docs/runbooks/no-quorum.md)";
     }
 }
