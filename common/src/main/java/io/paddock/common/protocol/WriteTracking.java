@@ -42,7 +42,8 @@ public final class WriteTracking {
         }
         request.write(out);
         // Only ZooKeeper and Paddock issue such a password, and both ignore additional fields.
-        if (SessionPassword.matches(request.sessionId(), request.password())) {
+        if (SessionPassword.matches(request.sessionId(), request.password())
+                || ProtectedSession.looksDerived(request.sessionId(), request.password())) {
             out.int32(TAG);
         }
     }

@@ -33,6 +33,7 @@ import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.notify.ClientStateOptions;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
@@ -112,6 +113,7 @@ final class SimClientPort implements ServingPeriods.Host {
             ShardServices services = new ShardServices(
                     new AccessRules(AuthOptions.DEFAULT),
                     new SimAuthenticator(),
+                    SessionPasswords.WITHOUT_SECRET,
                     new Clock(),
                     new Meter(),
                     new Limits(loop),

@@ -183,7 +183,7 @@ final class SimProcess implements PeerWorld {
         AccessRules acls = new AccessRules(AuthOptions.DEFAULT);
         ZabOptions zab = peer.zabOptions();
         ReplicaOptions options = new ReplicaOptions(
-                sid, tickMs, 5_000, 1_000_000, 0, true, world.workload().sessionScope(), zab.keepConnections());
+                sid, tickMs, 5_000, 1_000_000, 0, true, world.workload().sessionScope(), zab.keepConnections(), false);
         Beginning beginning = new Beginning(
                         clock.localMs(),
                         clock.wallMs(),

@@ -126,7 +126,13 @@ public final class ClientRequests {
 
     void renewSessionIds() {
         Map<Long, Integer> sessions = state.tree().sessions();
-        sessionIds = SessionIds.from(self.sid(), time.wallMs(), state.newestTimeMs(), sessions.keySet(), random)
+        sessionIds = SessionIds.from(
+                        self.sid(),
+                        options.protectsSessions(),
+                        time.wallMs(),
+                        state.newestTimeMs(),
+                        sessions.keySet(),
+                        random)
                 .notBelow(sessionIds);
         sessionIdsAreCurrent = true;
     }

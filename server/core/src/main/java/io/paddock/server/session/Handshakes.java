@@ -3,7 +3,7 @@ package io.paddock.server.session;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
-import io.paddock.common.protocol.SessionPassword;
+import io.paddock.common.protocol.ProtectedSession;
 import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
@@ -101,7 +101,7 @@ final class Handshakes {
     private boolean lacksDiskSpace(Connection connection, ConnectRequest request) {
         long id = request.sessionId();
         return options.logIsScarce().getAsBoolean()
-                && (id == 0 ? !options.localSessions() : SessionPassword.matches(id, request.password()))
+                && (id == 0 ? !options.localSessions() : hasValidPassword(request))
                 && !fullDisk.tryAdmit(
                         connection.identities(), id, services.clock().nowMs());
     }
@@ -116,13 +116,29 @@ final class Handshakes {
         } else if (request.sessionId() == 0) {
             connection.moveTo(Connection.Phase.OPENING);
             submissions.addUrgent(new Submission.OpenSession(connection.id(), timeoutMs));
-        } else if (SessionPassword.matches(request.sessionId(), request.password())) {
+        } else if (hasValidPassword(request)) {
             connection.moveTo(Connection.Phase.OPENING);
             services.meter().resumeRequested();
             submissions.addUrgent(new Submission.ResumeSession(connection.id(), request.sessionId(), timeoutMs));
+        } else if (anotherServerMayAccept(request)) {
+            services.listener().connectRefusedForSecret(connection, request.sessionId());
+            close(connection);
         } else {
             refuse(connection, request);
         }
+    }
+
+    private boolean hasValidPassword(ConnectRequest request) {
+        return services.passwords().accepts(request.sessionId(), request.password());
+    }
+
+    /**
+     * A server that lacks a secret must not tell a client that its live session has expired. If no server has the secret, the session does expire,
+     * and the client is told then. A read-only server's tree may lack a live session.
+     */
+    private boolean anotherServerMayAccept(ConnectRequest request) {
+        return ProtectedSession.looksDerived(request.sessionId(), request.password())
+                && (readOnly || tree.sessions().containsKey(request.sessionId()));
     }
 
     /** Takes the replica's decision on a session of any loop. Returns the connection of this loop that is now open, or null. */
@@ -153,10 +169,8 @@ final class Handshakes {
 
     private void open(Connection connection, ConnectRequest request, SessionOpened session, long zxid) {
         long id = session.sessionId();
-        respond(
-                connection,
-                ConnectResponse.accepted(request, session.timeoutMs(), id, SessionPassword.of(id), readOnly),
-                zxid);
+        byte[] password = services.passwords().issue(id, request.password());
+        respond(connection, ConnectResponse.accepted(request, session.timeoutMs(), id, password, readOnly), zxid);
         long nowMs = services.clock().nowMs();
         connection.onSessionOpened(id, session.timeoutMs(), nowMs);
         int cxid = request.sessionId() == 0 ? 0 : -1; // As in ZooKeeper's output of cons.
@@ -173,7 +187,7 @@ final class Handshakes {
     }
 
     private void reportRefusal(Connection connection, ConnectRequest request, ConnectRefusal reason) {
-        if (request.sessionId() != 0 && SessionPassword.matches(request.sessionId(), request.password())) {
+        if (hasValidPassword(request)) {
             services.sessions().onRefused(connection, request.sessionId(), reason);
         }
     }

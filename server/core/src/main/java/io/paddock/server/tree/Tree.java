@@ -2,6 +2,7 @@ package io.paddock.server.tree;
 
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.ProtectedSession;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -40,6 +41,7 @@ public final class Tree extends TreeView {
     private final Quotas quotas;
     private final TreeWriter writer;
     private final Map<Long, Integer> sessions = new LinkedHashMap<>();
+    private int protectedSessions;
     private long lastZxid;
     private long newestTimeMs;
     private long mixedUpToZxid;
@@ -271,12 +273,16 @@ public final class Tree extends TreeView {
 
     /** Adds a session or changes its timeout. */
     public void addSession(long id, int timeoutMs) {
-        sessions.put(id, timeoutMs);
+        if (sessions.put(id, timeoutMs) == null && ProtectedSession.isProtected(id)) {
+            protectedSessions++;
+        }
     }
 
     /** Forgets a session. Its ephemerals stay: the caller deletes them. */
     public void removeSession(long id) {
-        sessions.remove(id);
+        if (sessions.remove(id) != null && ProtectedSession.isProtected(id)) {
+            protectedSessions--;
+        }
     }
 
     /** Removes these sessions and their ephemeral znodes without a transaction. Returns the number of znodes. */
@@ -288,12 +294,19 @@ public final class Tree extends TreeView {
             }
         }
         sessions.keySet().removeIf(ended::test);
+        protectedSessions = (int)
+                sessions.keySet().stream().filter(ProtectedSession::isProtected).count();
         return before - size();
     }
 
     /** Id to timeout in ms, in order of creation: an unmodifiable view. */
     public Map<Long, Integer> sessions() {
         return Collections.unmodifiableMap(sessions);
+    }
+
+    /** The number of sessions that began with a secret. */
+    public int protectedSessions() {
+        return protectedSessions;
     }
 
     /** The ephemerals of a session, in order of creation: a copy. */

@@ -15,6 +15,7 @@ import io.paddock.server.replica.Submission;
 import io.paddock.server.replica.context.Beginning;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
@@ -32,8 +33,6 @@ import java.util.List;
  * reaches the replica, when it is on disk, and when a shard looks at the stream.
  */
 final class ShardBench {
-
-    private static final ReplicaOptions REPLICA = new ReplicaOptions(1, 1000, 60_000, 10_000, 0, true);
 
     /** Held by nobody, or by the shard that is being stepped. */
     static final class Gate implements ReadGate {
@@ -193,7 +192,8 @@ final class ShardBench {
                 tree,
                 new AccessRules(auth),
                 prepare,
-                REPLICA,
+                new ReplicaOptions(
+                        1, 1000, 60_000, 10_000, 0, true, SessionScope.GLOBAL, true, options.protectsSessions()),
                 proposal -> {
                     log.add(proposal.payload());
                     lastZxid = proposal.zxid();

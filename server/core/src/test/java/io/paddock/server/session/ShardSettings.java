@@ -17,6 +17,7 @@ import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.notify.ClientStateOptions;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
@@ -36,6 +37,7 @@ public final class ShardSettings {
     private boolean localSessions;
     private boolean batchesWrites;
     private boolean eagerAclCheck;
+    private SessionPasswords passwords = SessionPasswords.WITHOUT_SECRET;
     private PolicyGuard policy;
     private BooleanSupplier deletesOnly = () -> false;
     private ErrorCode spaceError = ErrorCode.QUOTA_EXCEEDED;
@@ -182,6 +184,15 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings passwords(SessionPasswords value) {
+        passwords = value;
+        return this;
+    }
+
+    boolean protectsSessions() {
+        return passwords.protectsNewSessions();
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -211,7 +222,8 @@ public final class ShardSettings {
             Term term, AclRules acls, Authenticator authenticator, ShardClock clock, ShardMeter meter) {
         return new SessionShard(
                 term,
-                new ShardServices(acls, authenticator, clock, meter, listener, SessionListener.NONE, policy, 9),
+                new ShardServices(
+                        acls, authenticator, passwords, clock, meter, listener, SessionListener.NONE, policy, 9),
                 options());
     }
 }

@@ -200,8 +200,10 @@ public final class FourLetterWords {
     private String facts(ActivityView.Totals totals) {
         Number drained = metrics.gaugeNow(Metric.SERVER_DRAINED);
         PolicyView policy = server.policyView();
+        SecretStatus secret = server.secretStatus(totals != null);
         return PeerText.directions(config, server.member())
                 + (policy == null ? "" : policy.status().line())
+                + (secret == null ? "" : secret.lines())
                 + new PeerFacts(
                                 release,
                                 admin,

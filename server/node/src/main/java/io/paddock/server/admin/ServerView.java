@@ -81,6 +81,11 @@ public interface ServerView {
         return null;
     }
 
+    /** Returns null without a session secret. Waits only if it has to count the sessions. */
+    default SecretStatus secretStatus(boolean countSessions) {
+        return null;
+    }
+
     /** Largest first, regardless of ACLs. The result can be a minute old, and can arrive on any thread. */
     CompletableFuture<List<SubtreeView>> largestSubtrees();
 

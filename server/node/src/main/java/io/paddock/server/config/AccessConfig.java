@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.server.access.AuthOptions;
+import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Settings;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
  * @param providers classes of further schemes, and the options of custom providers, by the suffix of their key
  * @param providerTimeoutMs how long a client waits for a custom provider
  * @param policyFile null without an access policy
+ * @param sessionSecretFile null without a session secret
  */
 public record AccessConfig(
         AuthOptions options,
@@ -27,7 +29,8 @@ public record AccessConfig(
         boolean trustForwardedFor,
         SortedMap<String, String> providers,
         int providerTimeoutMs,
-        Path policyFile) {
+        Path policyFile,
+        Path sessionSecretFile) {
 
     private static final String PROVIDERS = "org.apache.zookeeper.server.auth.";
     private static final String SASL_PROVIDER = PROVIDERS + "SASLAuthenticationProvider";
@@ -65,7 +68,8 @@ public record AccessConfig(
                 settings.flag(Keys.FORWARDED_FOR),
                 providers,
                 providerTimeoutMs(settings),
-                policyFile(settings));
+                file(settings, Keys.ACCESS_POLICY, "a policy file"),
+                file(settings, Keys.SESSION_SECRET, "a file with the secret"));
     }
 
     /** A client must authenticate with one of these before its first request. Empty if authentication is optional. */
@@ -74,13 +78,10 @@ public record AccessConfig(
     }
 
     /** An empty value usually comes from a template with an unset variable, and must not open the server. */
-    private static Path policyFile(Settings settings) {
-        Path file = settings.directory(Keys.ACCESS_POLICY);
-        if (file == null && settings.isSet(Keys.ACCESS_POLICY)) {
-            settings.refuse(
-                    settings.find(Keys.ACCESS_POLICY),
-                    "The value is empty",
-                    "the path of a policy file, or no such line");
+    private static Path file(Settings settings, Key key, String expected) {
+        Path file = settings.directory(key);
+        if (file == null && settings.isSet(key)) {
+            settings.refuse(settings.find(key), "The value is empty", "the path of " + expected + ", or no such line");
         }
         return file;
     }

@@ -20,6 +20,7 @@ import io.paddock.server.runtime.scripts.CleanStop;
 import io.paddock.server.runtime.scripts.StartErrors;
 import io.paddock.server.runtime.scripts.StartReport;
 import io.paddock.server.runtime.settings.NettySettings;
+import io.paddock.server.session.password.InvalidSecrets;
 import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.StorageFailure;
@@ -200,7 +201,7 @@ public final class Main {
             LOG.error("{}", e.getMessage());
             complain(USAGE);
             return ExitCode.INVALID_INVOCATION;
-        } catch (InvalidPolicy e) {
+        } catch (InvalidPolicy | InvalidSecrets e) {
             LOG.error("{}", e.getMessage());
             complain("Invalid config, exiting abnormally");
             return ExitCode.INVALID_INVOCATION;

@@ -10,6 +10,7 @@ package io.paddock.server.replica.context;
  * @param sweepTtlNodes TTL nodes whose time has passed go; if not, those in the data stay (storage, hazard H4)
  * @param newSessions the same on all servers
  * @param writesTracked clients may track their writes where that is safe; the server remembers results in any case
+ * @param protectsSessions new sessions begin with a secret, which their IDs record
  */
 public record ReplicaOptions(
         long serverId,
@@ -19,7 +20,8 @@ public record ReplicaOptions(
         long containerUnusedMsMax,
         boolean sweepTtlNodes,
         SessionScope newSessions,
-        boolean writesTracked) {
+        boolean writesTracked,
+        boolean protectsSessions) {
 
     /** With sessions that all servers know. */
     public ReplicaOptions(
@@ -37,6 +39,7 @@ public record ReplicaOptions(
                 containerUnusedMsMax,
                 sweepTtlNodes,
                 SessionScope.GLOBAL,
-                true);
+                true,
+                false);
     }
 }

@@ -18,6 +18,9 @@ public interface LimitListener {
     /** The client connects too often while the disks allow only deletes. */
     default void connectRefusedForDisk(Connection connection) {}
 
+    /** The client's password seems to be derived from a session secret that this server lacks. */
+    default void connectRefusedForSecret(Connection connection, long sessionId) {}
+
     /** @param deficit tokens missing in the bucket of the connection throttle */
     default void connectAdmitted(int deficit) {}
 

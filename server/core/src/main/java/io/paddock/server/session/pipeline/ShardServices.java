@@ -5,6 +5,7 @@ import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.tree.AclRules;
 
 /**
@@ -16,6 +17,7 @@ import io.paddock.server.tree.AclRules;
 public record ShardServices(
         AclRules acls,
         Authenticator authenticator,
+        SessionPasswords passwords,
         ShardClock clock,
         ShardMeter meter,
         LimitListener listener,

@@ -34,7 +34,7 @@ class ReturnedWritesTest {
     private final StepTime time = new StepTime();
     private final AppliedStream stream = new AppliedStream(0, new WriteResults(0, 0));
     private final LocalSessions locals = new LocalSessions(
-            new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL, true),
+            new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL, true, false),
             stream,
             ReplicaListener.NONE,
             time);

@@ -27,7 +27,7 @@ class LocalSessionsTest {
 
     private static ReplicaBench bench(SessionScope scope) {
         return new ReplicaBench(
-                new Tree(4), new ReplicaOptions(1, ReplicaBench.TICK_MS, 60_000, 10_000, 0, true, scope, true));
+                new Tree(4), new ReplicaOptions(1, ReplicaBench.TICK_MS, 60_000, 10_000, 0, true, scope, true, false));
     }
 
     @Test
@@ -69,7 +69,7 @@ class LocalSessionsTest {
     @Test
     void aFullTreeLeavesLocalSessionsOnlyTheirShare() {
         ReplicaOptions options =
-                new ReplicaOptions(1, ReplicaBench.TICK_MS, 60_000, 10_000, 0, true, SessionScope.LOCAL, true);
+                new ReplicaOptions(1, ReplicaBench.TICK_MS, 60_000, 10_000, 0, true, SessionScope.LOCAL, true, false);
         ReplicaBench full =
                 new ReplicaBench(new Tree(4), options, new SpaceOptions(1, 1 << 20, 1, 1, ErrorCode.QUOTA_EXCEEDED));
         for (int i = 0; i < 2_000; i++) {

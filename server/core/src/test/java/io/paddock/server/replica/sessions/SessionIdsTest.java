@@ -2,10 +2,12 @@ package io.paddock.server.replica.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.protocol.ProtectedSession;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,7 +60,7 @@ class SessionIdsTest {
         long known = 0x0123_4567_89ff_0005L;
         long ofAnother = 0x0223_4567_89ff_0005L;
         List<Long> open = List.of(known, 0x0100_0000_0000_0000L, ofAnother);
-        long first = SessionIds.from(1, WALL_MS, 0, open, new Random(1)).next(id -> false);
+        long first = SessionIds.from(1, false, WALL_MS, 0, open, new Random(1)).next(id -> false);
         assertThat(first >>> 56).isEqualTo(1);
         assertThat(first - known).isBetween(1L << 32, 1L << 50);
     }
@@ -66,8 +68,8 @@ class SessionIdsTest {
     @Test
     void knownSessionsOfAServerAbove127Count() {
         long known = 0xc823_4567_89ff_0005L;
-        long first =
-                SessionIds.from(200, WALL_MS, 0, List.of(known), new Random(1)).next(id -> false);
+        long first = SessionIds.from(200, false, WALL_MS, 0, List.of(known), new Random(1))
+                .next(id -> false);
         assertThat(first >>> 56).isEqualTo(200);
         assertThat(first - known).isBetween(1L << 32, 1L << 50);
     }
@@ -77,7 +79,7 @@ class SessionIdsTest {
         Random random = new Random(1);
         Set<Long> seen = new HashSet<>();
         for (int start = 0; start < 10_000; start++) {
-            SessionIds ids = SessionIds.from(1, WALL_MS, WALL_MS + 5, List.of(), random);
+            SessionIds ids = SessionIds.from(1, false, WALL_MS, WALL_MS + 5, List.of(), random);
             for (int i = 0; i < 10; i++) {
                 assertThat(seen.add(ids.next(id -> false))).isTrue();
             }
@@ -90,7 +92,36 @@ class SessionIdsTest {
         assertThat(from(128, 0).next(id -> false)).isEqualTo(Long.MIN_VALUE + 1);
     }
 
+    @Test
+    void anIdHasTheMarkExactlyIfItIsProtectedWhateverTheClockShows() {
+        for (long topByte = 1; topByte <= 256; topByte++) {
+            for (boolean protect : List.of(false, true)) {
+                SessionIds ids = SessionIds.from(200, protect, (topByte << 32) - 1, 0, List.of(), new Random(1));
+                // Enough IDs for the count to carry into the clock's top byte.
+                assertThat(LongStream.range(0, 66_000)
+                                .map(each -> ids.next(id -> false))
+                                .allMatch(id -> ProtectedSession.isProtected(id) == protect
+                                        && (!protect || SessionIds.isOf(200, id))))
+                        .as("top byte %d, protected %b", topByte, protect)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void protectedIdsFollowTheClockOrElseTheNewestProtectedId() {
+        long known = SessionIds.from(1, true, 0xa2_b3c4_d5e6L, 0, List.of(), new Random(1))
+                .next(id -> false);
+        assertThat(known).isEqualTo(0x0160_a2b3_c4d5_e600L);
+        long afterSetBack = SessionIds.from(1, true, WALL_MS, 0, List.of(known), new Random(1))
+                .next(id -> false);
+        assertThat(afterSetBack - known).isBetween(1L << 24, 1L << 42);
+        assertThat(SessionIds.from(1, false, WALL_MS, 0, List.of(known), new Random(1))
+                        .next(id -> false))
+                .isEqualTo(from(1, WALL_MS).next(id -> false));
+    }
+
     private static SessionIds from(long serverId, long wallMs) {
-        return SessionIds.from(serverId, wallMs, 0, List.of(), new Random(1));
+        return SessionIds.from(serverId, false, wallMs, 0, List.of(), new Random(1));
     }
 }

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  */
 record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
     private static final Pattern DATA_KEY = Pattern.compile("dataDir|dataLogDir");
-    private static final Pattern PATH_KEY = Pattern.compile(
-            DATA_KEY + "|dynamicConfigFile|oraclePath|accessPolicyFile|.*Store\\.(location|passwordPath)");
+    private static final Pattern PATH_KEY = Pattern.compile(DATA_KEY
+            + "|dynamicConfigFile|oraclePath|accessPolicyFile|sessionSecretFile|.*Store\\.(location|passwordPath)");
 
     /** Has only the escapes that {@code Properties.store} writes for a path, and may continue in the next line. */
     private static final Pattern ESCAPED = Pattern.compile("(?:[^\\\\]|\\\\[\\\\/:=#! ]|\\\\u\\p{XDigit}{4})*+\\\\?");

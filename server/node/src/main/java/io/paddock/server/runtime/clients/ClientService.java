@@ -30,6 +30,7 @@ import io.paddock.server.serving.ServingPeriod;
 import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.ShardOptions;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.session.pipeline.ShardServices;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -156,6 +157,10 @@ public final class ClientService {
         return policy;
     }
 
+    public SessionPasswords passwords() {
+        return access.passwords();
+    }
+
     public ServingPeriods periods() {
         return periods;
     }
@@ -174,6 +179,7 @@ public final class ClientService {
                         new ShardServices(
                                 access.rules(),
                                 access.authenticator(),
+                                access.passwords(),
                                 clock,
                                 meter,
                                 reports,

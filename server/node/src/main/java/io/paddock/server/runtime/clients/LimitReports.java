@@ -24,6 +24,7 @@ final class LimitReports implements LimitListener {
     private static final Logger LOG = LoggerFactory.getLogger(LimitReports.class);
 
     private final LogLimiter refusals = new LogLimiter();
+    private final LogLimiter unknownSecrets = new LogLimiter();
     private final LogLimiter longReplies = new LogLimiter();
     private final LogLimiter longData = new LogLimiter();
     private final LogLimiter cutOff = new LogLimiter();
@@ -59,6 +60,17 @@ final class LimitReports implements LimitListener {
                 LOG,
                 "Rejected connection of " + ClientPort.remoteOf(connection)
                         + ": it connects too often while the disk level is DELETES_ONLY. Stop that client, or free disk space");
+    }
+
+    @Override
+    public void connectRefusedForSecret(Connection connection, long sessionId) {
+        counters.increment(Metric.CONNECTION_REJECTED);
+        unknownSecrets.warn(
+                LOG,
+                () -> "Rejected connection of " + ClientPort.remoteOf(connection) + ": the password for session 0x"
+                        + Long.toHexString(sessionId)
+                        + " is forged, or comes from a secret that this server lacks (sessionSecretFile)."
+                        + " Compare the servers with paddock status");
     }
 
     @Override

@@ -69,7 +69,7 @@ final class EnsembleMember implements RunMode {
                 recovered.tree(),
                 acls,
                 CoreSettings.prepare(config, parts.memory()),
-                CoreSettings.replica(config),
+                CoreSettings.replica(config, parts.clients().passwords()),
                 self,
                 election,
                 new MemberEffects(parts, network, storage, reports, times),

@@ -51,7 +51,7 @@ final class Standalone implements RunMode {
                 tree,
                 acls,
                 CoreSettings.prepare(parts.config(), parts.memory()),
-                CoreSettings.replica(parts.config()),
+                CoreSettings.replica(parts.config(), parts.clients().passwords()),
                 this::append,
                 listener,
                 beginning);

@@ -5,6 +5,7 @@ import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.MemberView;
 import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.policy.PolicyView;
 import io.paddock.server.admin.sessions.SessionSource;
@@ -22,6 +23,7 @@ import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.ConnectionStats;
 import io.paddock.server.session.connection.DisconnectCause;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.tree.EphemeralsCapture;
@@ -378,6 +380,34 @@ final class ServerState implements ServerView {
     public PolicyView policyView() {
         return policy().view(() -> join(
                 server.clients().port().ask(shard -> shard.services().policy().report())));
+    }
+
+    @Override
+    public SecretStatus secretStatus(boolean countSessions) {
+        if (server.config().access().sessionSecretFile() == null) {
+            return null;
+        }
+        SessionPasswords passwords = server.clients().passwords();
+        return new SecretStatus(
+                passwords.issuedName(), passwords.acceptedNames(), countSessions ? sessionCounts(passwords) : null);
+    }
+
+    /** Returns null if the replica is too busy. */
+    private SecretStatus.Sessions sessionCounts(SessionPasswords passwords) {
+        try {
+            return replica(replica -> {
+                ReplicaStatus status = replica.status();
+                // No local session is older than this process, and so than its secrets.
+                long localProtected = passwords.protectsNewSessions() ? status.localSessions() : 0;
+                return new SecretStatus.Sessions(
+                        replica.tree().protectedSessions(),
+                        status.globalSessions(),
+                        localProtected,
+                        status.localSessions());
+            });
+        } catch (IllegalStateException busy) {
+            return null;
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
 import io.paddock.server.metrics.LogLimiter;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public record Access(
         AccessRules rules,
         Authenticator authenticator,
+        SessionPasswords passwords,
         ClientSaslService logins,
         CustomProviders providers,
         LongSupplier failures,
@@ -36,6 +38,13 @@ public record Access(
     /** Logs each mistake in the authentication setup. A mistake never admits a client. The caller must stop the {@link #providers}. */
     public static Access of(AccessConfig config, SaslConfig sasl) {
         AuthOptions options = config.options();
+        SessionPasswords passwords = SessionSecretFile.read(config.sessionSecretFile());
+        if (config.sessionSecretFile() != null) {
+            LOG.info(
+                    "Loaded the session secret {}: new sessions are {}",
+                    config.sessionSecretFile(),
+                    passwords.protectsNewSessions() ? "protected" : "not protected");
+        }
         CustomProviders providers = CustomProviders.start(config);
         AuthPackets packets = new AuthPackets(options, providers.schemes());
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();
@@ -55,6 +64,7 @@ public record Access(
         return new Access(
                 new AccessRules(options, providers.schemes()),
                 new Packets(packets, failures, options.enforcedSchemes(), new LogLimiter(), new LogLimiter()),
+                passwords,
                 logins,
                 providers,
                 () -> failures.sum() + logins.failures() + providers.failures(),

@@ -7,6 +7,7 @@ import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.txn.PrepareOptions;
@@ -56,7 +57,7 @@ public final class CoreSettings {
                 : configured == SpaceConfig.FROM_HEAP ? fromHeap : configured;
     }
 
-    public static ReplicaOptions replica(ServerConfig config) {
+    public static ReplicaOptions replica(ServerConfig config, SessionPasswords passwords) {
         FeatureConfig features = config.features();
         return new ReplicaOptions(
                 config.ensemble() == null ? STANDALONE_ID : config.serverId(),
@@ -66,7 +67,8 @@ public final class CoreSettings {
                 features.containerNeverUsedMs(),
                 features.ttlNodes(),
                 newSessions(config),
-                config.sessions().writesTracked());
+                config.sessions().writesTracked(),
+                passwords.protectsNewSessions());
     }
 
     /** A server that is alone knows all sessions anyway. */

@@ -14,6 +14,8 @@ import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.policy.InvalidPolicy;
 import io.paddock.server.runtime.settings.PolicyFile;
+import io.paddock.server.runtime.settings.SessionSecretFile;
+import io.paddock.server.session.password.InvalidSecrets;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,13 +24,14 @@ import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginException;
 
-/** Checks authentication providers, the access policy and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
+/** Checks authentication providers, the access policy, the session secret and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
 record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
 
     /** The properties and the loader are those that the server would have. Only trusted properties may apply to this process. */
     static void run(ServerConfig config, Properties properties, boolean trusted, ClassLoader loader, Report report) {
         AuthenticationCheck check = new AuthenticationCheck(config, loader, report);
         check.providers();
+        check.sessionSecret();
         SaslConfig sasl = config.sasl();
         if (!trusted || (!sasl.configured() && !sasl.schemeOn() && !sasl.required() && sasl.peers() == null)) {
             return;
@@ -90,6 +93,15 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
             Severity severity = knowsAllSchemes ? Severity.BLOCKER : Severity.WARNING;
             String remedy = "Correct the file" + (knowsAllSchemes ? "." : ", unless a custom provider has the scheme.");
             report.add(severity, Check.ACCESS_POLICY, file, e.getMessage() + ".", remedy);
+        }
+    }
+
+    private void sessionSecret() {
+        Path file = config.access().sessionSecretFile();
+        try {
+            SessionSecretFile.read(file);
+        } catch (InvalidSecrets e) {
+            report.blocker(Check.SESSION_SECRET, file, e.getMessage() + ".", "Give every server the same valid file.");
         }
     }
 

@@ -27,6 +27,7 @@ public enum Check {
     SEQUENCE_OVERFLOW,
     OPEN_ACL,
     ACCESS_POLICY,
+    SESSION_SECRET,
     PORT,
     LOGGING;
 

@@ -1,0 +1,62 @@
+package io.paddock.server.session.password;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Parses the text of {@code sessionSecretFile}. A line has a secret or the word {@code computed}, optionally after the word {@code accept}. */
+public final class SecretsParser {
+    /** Every client can test guesses against its own password, offline. 32 hexadecimal digits are 128 bits. */
+    private static final int SECRET_CHARS_MIN = 32;
+
+    /** A wrong password costs one HMAC per secret. */
+    private static final int SECRETS_MAX = 8;
+
+    private static final String ADVICE = "; create one with: openssl rand -hex 32";
+
+    private SecretsParser() {}
+
+    /** Throws {@link InvalidSecrets}. */
+    public static SessionPasswords parse(String text) {
+        PasswordSource issued = null;
+        List<PasswordSource> accepted = new ArrayList<>();
+        List<String> lines = text.lines().map(String::strip).toList();
+        for (int number = 1; number <= lines.size(); number++) {
+            String line = lines.get(number - 1);
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            String[] words = line.split("\\s+", -1);
+            boolean onlyAccepted = words[0].equals("accept");
+            if (words.length != (onlyAccepted ? 2 : 1)) {
+                throw new InvalidSecrets("line " + number
+                        + " must be SECRET or accept SECRET, with no space in the secret and nothing after it");
+            }
+            PasswordSource source = source(words[words.length - 1], number);
+            accepted.add(source);
+            if (!onlyAccepted) {
+                if (issued != null) {
+                    throw new InvalidSecrets("line " + number
+                            + " is the second line without accept, but a server issues only one kind of password;"
+                            + " put accept before the other secret");
+                }
+                issued = source;
+            }
+        }
+        if (accepted.isEmpty()) {
+            throw new InvalidSecrets("it has no secret" + ADVICE);
+        } else if (accepted.size() > SECRETS_MAX) {
+            throw new InvalidSecrets("it has more than " + SECRETS_MAX + " secrets; remove those of earlier rotations");
+        }
+        return new SessionPasswords(issued, accepted);
+    }
+
+    private static PasswordSource source(String word, int line) {
+        if (word.equals(SessionPasswords.COMPUTED)) {
+            return PasswordSource.COMPUTED;
+        } else if (word.length() < SECRET_CHARS_MIN || !word.chars().allMatch(c -> c > ' ' && c <= '~')) {
+            throw new InvalidSecrets("the secret in line " + line + " must consist of at least " + SECRET_CHARS_MIN
+                    + " printable ASCII characters" + ADVICE);
+        }
+        return PasswordSource.ofSecret(word);
+    }
+}

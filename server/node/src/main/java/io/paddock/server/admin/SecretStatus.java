@@ -1,0 +1,56 @@
+package io.paddock.server.admin;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The lines of {@code peer} about a server's session secrets. A secret appears as its fingerprint, and ZooKeeper's password as {@code computed}.
+ *
+ * @param issued null if the server only accepts secrets
+ * @param accepted sorted; includes the issued one
+ * @param sessions null if the server is not serving, or is too busy
+ */
+public record SecretStatus(String issued, List<String> accepted, Sessions sessions) {
+
+    /** The numbers of sessions that began with a secret, and of all sessions. Only this server knows its local sessions. */
+    public record Sessions(long globalProtected, long global, long localProtected, long local) {}
+
+    private static final String NONE = "none";
+    private static final Pattern SECRETS =
+            Pattern.compile("(?m)^Session secret: issues (\\w{1,64}), accepts ([\\w ]{1,1024})$");
+    private static final Pattern SESSIONS = Pattern.compile(
+            "(?m)^Sessions begun with a secret: (\\d{1,10}) of (\\d{1,10}) global, (\\d{1,10}) of (\\d{1,10}) local$");
+
+    /** Returns null if the server reports no secret. */
+    public static SecretStatus parse(String peerResponse) {
+        Matcher secrets = SECRETS.matcher(peerResponse);
+        Matcher counts = SESSIONS.matcher(peerResponse);
+        if (!secrets.find()) {
+            return null;
+        }
+        return new SecretStatus(
+                secrets.group(1).equals(NONE) ? null : secrets.group(1),
+                List.of(secrets.group(2).split(" ")),
+                counts.find()
+                        ? new Sessions(
+                                Long.parseLong(counts.group(1)),
+                                Long.parseLong(counts.group(2)),
+                                Long.parseLong(counts.group(3)),
+                                Long.parseLong(counts.group(4)))
+                        : null);
+    }
+
+    /** The same text for all servers with equivalent files. */
+    public String secrets() {
+        return "issues " + (issued == null ? NONE : issued) + ", accepts " + String.join(" ", accepted);
+    }
+
+    String lines() {
+        String first = "Session secret: " + secrets() + "\n";
+        return sessions == null
+                ? first
+                : first + "Sessions begun with a secret: " + sessions.globalProtected + " of " + sessions.global
+                        + " global, " + sessions.localProtected + " of " + sessions.local + " local\n";
+    }
+}

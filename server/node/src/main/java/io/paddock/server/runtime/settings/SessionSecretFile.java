@@ -1,0 +1,39 @@
+package io.paddock.server.runtime.settings;
+
+import io.paddock.common.TextFile;
+import io.paddock.server.session.password.InvalidSecrets;
+import io.paddock.server.session.password.SecretsParser;
+import io.paddock.server.session.password.SessionPasswords;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads {@code sessionSecretFile}. The configuration holds only the path, so no command that shows the configuration can show a secret. */
+public final class SessionSecretFile {
+    private static final int BYTES_MAX = 1 << 16;
+
+    private SessionSecretFile() {}
+
+    /** The file is null if none is configured. Comments may have any encoding. Throws {@link InvalidSecrets} with the file and the cause. */
+    public static SessionPasswords read(Path file) {
+        if (file == null) {
+            return SessionPasswords.WITHOUT_SECRET;
+        }
+        String problem;
+        try {
+            if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+                problem = "it is missing, or is not a file that this user can read";
+            } else if (Files.size(file) > BYTES_MAX) {
+                problem = "it is larger than " + BYTES_MAX + " bytes; name a file with one secret per line";
+            } else {
+                return SecretsParser.parse(TextFile.read(file, StandardCharsets.ISO_8859_1));
+            }
+        } catch (InvalidSecrets | TextFile.WrongEncoding e) {
+            problem = e.getMessage();
+        } catch (IOException e) {
+            problem = e.toString();
+        }
+        throw new InvalidSecrets("Cannot load the session secret " + file + " (sessionSecretFile): " + problem);
+    }
+}
