@@ -31,6 +31,7 @@ EVERYTHING = {
     "service": {"type": "LoadBalancer", "annotations": {"internal": "true"}, "loadBalancerSourceRanges": ["192.0.2.0/24"]},
     "serviceAccount": {"create": True, "annotations": {"role": "123"}},
     "accessPolicy": "mode audit\nend\n",
+    "sessionSecret": {"secretName": "789"},
     "commonLabels": {"owner": "yes"},
     "imagePullPolicy": "Never",
     "initContainers": [{"name": "first", "image": "other"}],
@@ -136,6 +137,15 @@ class RenderingTest(unittest.TestCase):
         self.assertIn("accessPolicyFile=/access/access.policy", environment({"accessPolicy": text})["ZOO_CFG_EXTRA"])
         with self.assertRaisesRegex(Refused, "--set-file"):
             render({"accessPolicy": "access.policy"})
+
+    def test_the_servers_read_the_session_secret_from_its_volume(self):
+        values = {"sessionSecret": {"secretName": "789"}}
+        pod = render(values)["StatefulSet/paddock"]["spec"]["template"]["spec"]
+        [volume] = [each for each in pod["volumes"] if each.get("secret", {}).get("secretName") == "789"]
+        [mount] = [each for each in pod["containers"][0]["volumeMounts"] if each["name"] == volume["name"]]
+        file = f"{mount['mountPath']}/{volume['secret']['items'][0]['path']}"
+        self.assertIn(f"sessionSecretFile={file}", environment(values)["ZOO_CFG_EXTRA"].split())
+        self.assertNotIn("sessionSecretFile", environment({"sessionSecret": None})["ZOO_CFG_EXTRA"])
 
     def test_lint_passes(self):
         for values in ({}, EVERYTHING, yaml.safe_load(manual.block("Values"))):

@@ -93,6 +93,10 @@ sasl:
   # A running ensemble must go through them in this order.
   quorum: none
 
+sessionSecret:
+  # A Secret with the key session.secret, as in docs/security/authentication.md. The servers read it when they start.
+  secretName: ""
+
 # The text of an access policy, as in docs/security/secure-ensemble.md. Adding or removing it restarts the servers; changing it does not.
 accessPolicy: ""
 

@@ -21,6 +21,9 @@ metricsPort: 7000
 {{- if .Values.accessPolicy }}
 accessPolicyFile: /access/access.policy
 {{- end }}
+{{- if (.Values.sessionSecret).secretName }}
+sessionSecretFile: /session/session.secret
+{{- end }}
 {{- with .Values.tls }}
 {{- if .secretName }}
 secureClientPort: 2281

@@ -111,6 +111,9 @@ spec:
             {{- if (.Values.sasl).secretName }}
             - {name: sasl, mountPath: /sasl, readOnly: true}
             {{- end }}
+            {{- if (.Values.sessionSecret).secretName }}
+            - {name: session-secret, mountPath: /session, readOnly: true}
+            {{- end }}
             {{- if .Values.accessPolicy }}
             # With a subPath, the file would never be updated.
             - {name: access-policy, mountPath: /access, readOnly: true}
@@ -134,6 +137,13 @@ spec:
             secretName: {{ quote . }}
             defaultMode: 288 # 0440
             items: [{key: jaas.conf, path: jaas.conf}]
+        {{- end }}
+        {{- with (.Values.sessionSecret).secretName }}
+        - name: session-secret
+          secret:
+            secretName: {{ quote . }}
+            defaultMode: 288 # 0440
+            items: [{key: session.secret, path: session.secret}]
         {{- end }}
         {{- if .Values.accessPolicy }}
         - name: access-policy
