@@ -21,15 +21,18 @@ final class HistoryFile {
     static void use(LineReader reader, PasswordFreeHistory history, Sink sink) {
         reader.setVariable(LineReader.HISTORY_FILE_SIZE, LINES_MAX);
         Path file = file();
-        if (file != null && isUsable(file)) {
+        if (file != null && isReadable(file)) {
             try {
                 history.clean(file, file.equals(defaultFile()));
             } catch (IOException e) {
-                sink.err("Cannot remove passwords from the history file " + file + ": " + e + ". Delete the file.\n");
+                sink.err("Cannot remove passwords from the history file " + file + ": " + e
+                        + ". Make the file writable, or delete it.\n");
                 sink.flush();
                 return;
             }
-            reader.setVariable(LineReader.HISTORY_FILE, file);
+            if (Files.isWritable(file)) {
+                reader.setVariable(LineReader.HISTORY_FILE, file);
+            }
         }
     }
 
@@ -46,12 +49,12 @@ final class HistoryFile {
     }
 
     /** Makes it if it is missing. A home that cannot be written is no reason for a word. */
-    private static boolean isUsable(Path file) {
+    private static boolean isReadable(Path file) {
         try {
             PrivateFiles.createFile(file);
             return true;
         } catch (FileAlreadyExistsException e) {
-            return Files.isWritable(file);
+            return Files.isReadable(file);
         } catch (IOException e) {
             return false;
         }

@@ -77,18 +77,25 @@ final class Conversation implements AutoCloseable {
 
     /** Opens our shell on a terminal of so many rows; the words come behind, as another shell reads them. */
     static Conversation openOn(int rows, String server, String words) throws IOException {
-        return openOn(rows, server, words, "");
+        return openOn(rows, server, words, "", "");
     }
 
-    /** Opens our shell on a terminal, with a history file. */
+    /** Opens our shell on a terminal, with a history file. The file's permissions apply even to root. */
     static Conversation openWithHistory(String server, Path history) throws IOException {
-        return openOn(60, server, "", history.toString());
+        boolean root = Files.getAttribute(history, "unix:uid").equals(0);
+        return openOn(
+                60,
+                server,
+                "",
+                history.toString(),
+                root ? "setpriv --bounding-set=-dac_override --inh-caps=-all " : "");
     }
 
-    private static Conversation openOn(int rows, String server, String words, String history) throws IOException {
+    private static Conversation openOn(int rows, String server, String words, String history, String launcher)
+            throws IOException {
         // With exec: another shell that is still there would die of the Ctrl-C that this one survives, and some do not
         // step aside.
-        String command = "stty cols 160 rows " + rows + "; exec " + shell(server) + " " + words;
+        String command = "stty cols 160 rows " + rows + "; exec " + launcher + shell(server) + " " + words;
         return start(List.of("script", "-qfec", command, "/dev/null"), "\r", history);
     }
 

@@ -20,6 +20,21 @@ class HistoryFileTest {
     private Path folder;
 
     @Test
+    void aReadOnlyFileWithAPasswordGetsAWarning() throws IOException {
+        assumeTrue(Conversation.hasTerminals(), "the program script makes the pseudo-terminal");
+        Path file = Files.writeString(folder.resolve("history"), "addauth digest bob:sesame\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
+
+        try (ServerProcess server =
+                        ServerSetup.of(Installation.paddock(), folder).start();
+                Conversation shell = Conversation.openWithHistory(server.connectString(), file)) {
+            assertThat(shell.await("(CONNECTED) 0] "))
+                    .contains("Cannot remove passwords from the history file " + file, "Make the file writable")
+                    .doesNotContain("sesame");
+        }
+    }
+
+    @Test
     void theFileLosesOldPasswordsAndGetsNoNewOnes() throws IOException {
         assumeTrue(Conversation.hasTerminals(), "the program script makes the pseudo-terminal");
         Path home = Files.createDirectory(folder.resolve("home"));
