@@ -192,8 +192,8 @@ public final class Main {
     private int converse(TerminalConsole console, ConnectionSettings settings) throws InterruptedException {
         Output output = new Output(console.sink(), options.format(), style(), options.quiet());
         Connection connection = new Connection(settings, output);
-        Shell shell =
-                new Shell(Commands.table(), connection, output, new Invoker(connection, output, console.screen()));
+        Shell shell = new Shell(
+                Commands.table(), connection, output, new Invoker(connection, output, console.screen(), !isRaw()));
         if (!connect(connection, output)) {
             return 1;
         }

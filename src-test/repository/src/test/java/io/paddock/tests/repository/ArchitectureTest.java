@@ -93,7 +93,7 @@ class ArchitectureTest {
             line       ->
             output     ->
             connection -> output
-            command    -> connection output
+            command    -> connection line output
             subtree    -> command connection output
             access     -> command connection output subtree
             nodes      -> command connection output subtree access

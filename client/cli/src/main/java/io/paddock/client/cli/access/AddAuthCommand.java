@@ -14,7 +14,8 @@ public final class AddAuthCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of(
                     "addauth", "scheme auth", "Authenticates this session with additional credentials.")
             .examples("addauth digest bob:secret")
-            .needs(1);
+            .needs(1)
+            .optional(1);
 
     @Override
     public CommandSpec spec() {

@@ -18,6 +18,7 @@ import org.apache.commons.cli.Options;
  * @param needsNoSession true if it also works after the session has ended
  * @param takesAnyWord true if it ignores what follows its name, even if that looks like an option
  * @param wordsNeeded how many words must follow the name
+ * @param wordsOptional how many more words the command uses; scripts may pass further ones, which it ignores
  */
 public record CommandSpec(
         String name,
@@ -29,7 +30,8 @@ public record CommandSpec(
         boolean isOurs,
         boolean needsNoSession,
         boolean takesAnyWord,
-        int wordsNeeded) {
+        int wordsNeeded,
+        int wordsOptional) {
 
     /** The option that every command has. */
     public static final String OUTPUT = "output";
@@ -38,7 +40,7 @@ public record CommandSpec(
     public static final String JSON = "json";
 
     public static CommandSpec of(String name, String synopsis, String summary) {
-        return new CommandSpec(name, synopsis, summary, List.of(), List.of(), List.of(), false, false, false, 0);
+        return new CommandSpec(name, synopsis, summary, List.of(), List.of(), List.of(), false, false, false, 0, 0);
     }
 
     /** One letter without a value. */
@@ -62,7 +64,17 @@ public record CommandSpec(
         List<Option> more = new ArrayList<>(group);
         more.add(new Option(letter, hasValue, meaning));
         return new CommandSpec(
-                name, synopsis, summary, options, more, examples, isOurs, needsNoSession, takesAnyWord, wordsNeeded);
+                name,
+                synopsis,
+                summary,
+                options,
+                more,
+                examples,
+                isOurs,
+                needsNoSession,
+                takesAnyWord,
+                wordsNeeded,
+                wordsOptional);
     }
 
     /** Lines that a user could type. */
@@ -77,31 +89,88 @@ public record CommandSpec(
                 isOurs,
                 needsNoSession,
                 takesAnyWord,
-                wordsNeeded);
+                wordsNeeded,
+                wordsOptional);
     }
 
     /** ZooKeeper's shell does not have it. */
     public CommandSpec ours() {
         return new CommandSpec(
-                name, synopsis, summary, options, group, examples, true, needsNoSession, takesAnyWord, wordsNeeded);
+                name,
+                synopsis,
+                summary,
+                options,
+                group,
+                examples,
+                true,
+                needsNoSession,
+                takesAnyWord,
+                wordsNeeded,
+                wordsOptional);
     }
 
     /** It also works after the session has ended. */
     public CommandSpec withoutSession() {
         return new CommandSpec(
-                name, synopsis, summary, options, group, examples, isOurs, true, takesAnyWord, wordsNeeded);
+                name,
+                synopsis,
+                summary,
+                options,
+                group,
+                examples,
+                isOurs,
+                true,
+                takesAnyWord,
+                wordsNeeded,
+                wordsOptional);
     }
 
     /** It ignores what follows its name, even if that looks like an option. */
     public CommandSpec anyWords() {
         return new CommandSpec(
-                name, synopsis, summary, options, group, examples, isOurs, needsNoSession, true, wordsNeeded);
+                name,
+                synopsis,
+                summary,
+                options,
+                group,
+                examples,
+                isOurs,
+                needsNoSession,
+                true,
+                wordsNeeded,
+                wordsOptional);
     }
 
     /** So many words must follow the name, else its usage is the answer. */
     public CommandSpec needs(int words) {
         return new CommandSpec(
-                name, synopsis, summary, options, group, examples, isOurs, needsNoSession, takesAnyWord, words);
+                name,
+                synopsis,
+                summary,
+                options,
+                group,
+                examples,
+                isOurs,
+                needsNoSession,
+                takesAnyWord,
+                words,
+                wordsOptional);
+    }
+
+    /** The command uses up to this many words after the needed ones. */
+    public CommandSpec optional(int words) {
+        return new CommandSpec(
+                name,
+                synopsis,
+                summary,
+                options,
+                group,
+                examples,
+                isOurs,
+                needsNoSession,
+                takesAnyWord,
+                wordsNeeded,
+                words);
     }
 
     /** {@code name synopsis}, also with the blank that stands behind a name without one. */
@@ -132,6 +201,16 @@ public record CommandSpec(
         List<Option> more = new ArrayList<>(options);
         more.add(option);
         return new CommandSpec(
-                name, synopsis, summary, more, group, examples, isOurs, needsNoSession, takesAnyWord, wordsNeeded);
+                name,
+                synopsis,
+                summary,
+                more,
+                group,
+                examples,
+                isOurs,
+                needsNoSession,
+                takesAnyWord,
+                wordsNeeded,
+                wordsOptional);
     }
 }

@@ -77,10 +77,14 @@ public final class ErrorTexts {
 
     /** What to try, as a sentence; null if nothing comes to mind. */
     public static String hint(ClientException failure) {
+        return hint(failure, failure.path());
+    }
+
+    /** @param path the path to name, or null */
+    static String hint(ClientException failure, String path) {
         if (failure instanceof MayHaveHappenedException && failure.operation().kind() == OpCode.Kind.WRITE) {
             return failure.getMessage() + ". The request may have been applied; check before you retry.";
         }
-        String path = failure.path();
         return switch (failure.code()) {
             case -1, -2, -3, -100 -> "The server had an internal error; see its log.";
             case -4 -> failure.getMessage();

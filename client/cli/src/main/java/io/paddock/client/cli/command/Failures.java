@@ -45,10 +45,15 @@ public final class Failures {
         }
     }
 
-    /** The suspicion is what may have broken the connection; null for none. */
-    static void report(Output output, ClientException failure, String suspicion) {
-        boolean lost = failure.is(ErrorCode.CONNECTION_LOSS);
-        reportWithHint(output, failure, lost && suspicion != null ? suspicion : ErrorTexts.hint(failure));
+    /** The call is null if the command has not started. */
+    static void report(Output output, ClientException failure, Invocation call) {
+        if (call != null && failure.is(ErrorCode.CONNECTION_LOSS) && call.suspicion() != null) {
+            reportWithHint(output, failure, call.suspicion());
+        } else if (call != null && output.showsHints()) {
+            reportWithHint(output, failure, PathAdvice.hint(call, failure));
+        } else {
+            reportWithHint(output, failure, ErrorTexts.hint(failure));
+        }
     }
 
     /** For a command that knows better what to try. The hint may be null. */

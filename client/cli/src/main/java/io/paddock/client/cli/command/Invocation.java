@@ -29,15 +29,23 @@ public final class Invocation {
     private final Connection connection;
     private final Output output;
     private final Screen screen;
+    private final boolean interactive;
     private int sentBytes;
 
-    Invocation(CommandSpec spec, CommandLine parsed, Connection connection, Output output, Screen screen) {
+    Invocation(
+            CommandSpec spec,
+            CommandLine parsed,
+            Connection connection,
+            Output output,
+            Screen screen,
+            boolean interactive) {
         this.spec = spec;
         this.parsed = parsed;
         this.words = parsed.getArgList().subList(1, parsed.getArgList().size());
         this.connection = connection;
         this.output = output;
         this.screen = screen;
+        this.interactive = interactive;
     }
 
     public CommandSpec spec() {
@@ -55,7 +63,13 @@ public final class Invocation {
 
     /** The first word as a path that can be valid. */
     public String path() throws CommandFailure {
-        return PathCheck.valid(word(0));
+        return PathCheck.valid(pathWord(0));
+    }
+
+    /** A word that names a znode. At the prompt, it may end with the slash that completion adds. */
+    public String pathWord(int index) {
+        String word = word(index);
+        return interactive ? word.replaceFirst("(?<=[^/])/\\z", "") : word;
     }
 
     public boolean has(String option) {

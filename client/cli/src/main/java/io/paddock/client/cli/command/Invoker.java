@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.ParseException;
 
 /** Turns words into calls of commands, and their ends into exit codes. Owned by the thread that executes lines. */
@@ -22,11 +23,23 @@ public final class Invoker {
     private final Connection connection;
     private final Output output;
     private final Screen screen;
+    private final boolean interactive;
 
+    /** For a script, a pipe or a single command. */
     public Invoker(Connection connection, Output output, Screen screen) {
+        this(connection, output, screen, false);
+    }
+
+    public Invoker(Connection connection, Output output, Screen screen, boolean interactive) {
         this.connection = connection;
         this.output = output;
         this.screen = screen;
+        this.interactive = interactive;
+    }
+
+    /** Whether a person types at the prompt. Otherwise the lenient rules of ZooKeeper's shell apply, on which scripts rely. */
+    public boolean isInteractive() {
+        return interactive;
     }
 
     /** Runs the command with these words, of which the first is its name; the exit code. What went wrong is said. */
@@ -40,14 +53,19 @@ public final class Invoker {
             if (parsed.getArgList().size() <= spec.wordsNeeded()) {
                 throw new UsageFailure(spec);
             }
-            call = new Invocation(spec, parsed, connection, chosen, screen);
+            if (interactive) {
+                rejectUnusedWords(spec, parsed);
+            }
+            call = new Invocation(spec, parsed, connection, chosen, screen, interactive);
             command.run(call);
             if (Thread.interrupted()) {
                 throw new InterruptedException(); // It ended as behind a closed pipe, and that was Ctrl-C.
             }
             return SUCCESS;
         } catch (ClientException e) {
-            Failures.report(chosen, e, call == null ? null : call.suspicion());
+            Failures.report(chosen, e, call);
+        } catch (PathCheck.Misspelled e) {
+            Failures.report(chosen, "Failed", e.getMessage(), interactive ? PathAdvice.hint(call, e) : e.hint());
         } catch (UsageFailure e) {
             Failures.report(chosen, "Usage", e.getMessage(), e.hint());
         } catch (CommandFailure e) {
@@ -73,6 +91,24 @@ public final class Invoker {
             screen.releaseKeys();
         }
         return FAILURE;
+    }
+
+    /** The messages repeat no argument, because it may be a part of a password. */
+    private static void rejectUnusedWords(CommandSpec spec, CommandLine parsed) throws UsageFailure {
+        String usage = "Usage: " + spec.usage();
+        int wordsMax = spec.wordsNeeded() + spec.wordsOptional();
+        if (parsed.getArgList().size() - 1 > wordsMax) {
+            throw new UsageFailure(
+                    "Too many arguments, so " + spec.name() + " did not run."
+                            + (wordsMax == 0 ? "" : " Put quotes around an argument that contains spaces."),
+                    usage);
+        }
+        for (Option option : parsed.getOptions()) {
+            if (option.hasArg() && parsed.getOptionValues(option).length > 1) {
+                throw new UsageFailure(
+                        OptionTable.head(option) + " is allowed only once, so " + spec.name() + " did not run.", usage);
+            }
+        }
     }
 
     private static CommandLine parse(CommandSpec spec, List<String> words) throws CommandFailure {

@@ -3,6 +3,22 @@ package io.paddock.client.cli.command;
 /** Whether a path can be that of a znode, in the words that scripts know (specification, cli 8). */
 public final class PathCheck {
 
+    /** A path with a missing or extra slash. */
+    static final class Misspelled extends CommandFailure {
+        private static final long serialVersionUID = 1;
+
+        private final String corrected;
+
+        private Misspelled(String message, String corrected) {
+            super(message, "Try " + corrected);
+            this.corrected = corrected;
+        }
+
+        String corrected() {
+            return corrected;
+        }
+    }
+
     private PathCheck() {}
 
     /** The path itself. */
@@ -22,13 +38,13 @@ public final class PathCheck {
             throw new CommandFailure("Path length must be > 0", "A path begins with a slash, such as /app.");
         }
         if (path.charAt(0) != '/') {
-            throw new CommandFailure("Path must start with / character", "Try /" + shown);
+            throw new Misspelled("Path must start with / character", "/" + shown);
         }
         if (path.length() == 1) {
             return;
         }
         if (path.endsWith("/")) {
-            throw new CommandFailure("Path must not end with / character", "Try " + shown.replaceFirst("/+$", ""));
+            throw new Misspelled("Path must not end with / character", shown.replaceFirst("/+$", ""));
         }
         int start = 1;
         for (int i = 1; i <= path.length(); i++) {

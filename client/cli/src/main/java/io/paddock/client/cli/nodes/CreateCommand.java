@@ -27,12 +27,14 @@ public final class CreateCommand implements Command {
             .flag("s", "Sequential: the server appends ten digits to the path")
             .flag("e", "Ephemeral: deleted when this session ends")
             .flag("c", "Container: deleted after its last child is deleted")
+            .flag("p", "Create missing parents: persistent, empty and open to everyone")
             .value("t", "TTL in ms: deleted when it has no children and was not modified for this long")
             .examples(
                     "create /app \"some data\"",
                     "create -e -s /app/member- host-1",
                     "create /app/secret data digest:bob:HASH:cdrwa")
-            .needs(1);
+            .needs(1)
+            .optional(2);
 
     private record NewPath(Created created) implements View {
 
@@ -56,7 +58,7 @@ public final class CreateCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
-        NewNode node = node(in);
+        NewNode node = in.has("p") ? node(in).withParents() : node(in);
         try {
             in.noteSent(node.data());
             Created created = in.blocking().create(node);
@@ -83,8 +85,7 @@ public final class CreateCommand implements Command {
                     "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.");
         }
         long ttlMs = ttlMs(in.value("t"), ephemeral, container);
-        String word = in.word(0);
-        String path = sequential ? PathCheck.validSequential(word) : PathCheck.valid(word);
+        String path = sequential ? PathCheck.validSequential(in.word(0)) : in.path();
         NewNode node;
         if (ttlMs > 0) {
             node = NewNode.ttl(path, Duration.ofMillis(ttlMs));

@@ -17,7 +17,8 @@ public final class GetCommand implements Command {
             .flag("b", "Output data in base64 format")
             .flag("x", "Output data in hexdump format")
             .examples("get /app", "get -s -w /app", "get --output json /app")
-            .needs(1);
+            .needs(1)
+            .optional(1);
 
     @Override
     public CommandSpec spec() {

@@ -16,7 +16,8 @@ public final class GetEphemeralsCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "getEphemerals", "path", "Lists the ephemeral znodes of this session with this path prefix.")
-            .examples("getEphemerals", "getEphemerals /app");
+            .examples("getEphemerals", "getEphemerals /app")
+            .optional(1);
 
     private record Paths(List<String> paths) implements View {
 

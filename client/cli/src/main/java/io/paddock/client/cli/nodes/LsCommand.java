@@ -26,7 +26,8 @@ public final class LsCommand implements Command {
             .flag("w", "watch")
             .flag("1", "one name per line")
             .flag("l", "a table of the children with their sizes and times")
-            .examples("ls /", "ls -s -w /app", "ls -R /app", "ls -l /app");
+            .examples("ls /", "ls -s -w /app", "ls -R /app", "ls -l /app")
+            .optional(2);
 
     /** Among many children, so often it looks whether somebody still wants to see them. */
     private static final int LOOK_EVERY = 256;

@@ -18,7 +18,8 @@ public final class StatCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of("stat", "[-w] path", "Shows the stat of a znode.")
             .flag("w", "Watch for changes on the znode, even if it does not exist yet")
             .examples("stat /app", "stat -w /app/lock")
-            .needs(1);
+            .needs(1)
+            .optional(1);
 
     @Override
     public CommandSpec spec() {

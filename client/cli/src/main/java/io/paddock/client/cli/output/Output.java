@@ -96,9 +96,13 @@ public final class Output {
         err(formed(view));
     }
 
+    public boolean showsHints() {
+        return sink.isErrorTerminal() && !isJson();
+    }
+
     /** Something that a person may want to know, not a script: only on a terminal. */
     public void hint(String line) {
-        if (sink.isErrorTerminal() && !isJson()) {
+        if (showsHints()) {
             err(style.dim(line) + "\n");
         }
     }

@@ -31,7 +31,7 @@ public final class DelQuotaCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
-        String path = in.word(0);
+        String path = in.pathWord(0);
         PathCheck.valid(QuotaPaths.limits(path));
         BlockingClient client = in.blocking();
         NodeData limits;

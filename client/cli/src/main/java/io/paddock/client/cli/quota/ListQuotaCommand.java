@@ -51,7 +51,7 @@ public final class ListQuotaCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
-        String path = in.word(0);
+        String path = in.pathWord(0);
         in.output().error("absolute path is " + QuotaPaths.limits(path));
         PathCheck.valid(QuotaPaths.limits(path));
         try {

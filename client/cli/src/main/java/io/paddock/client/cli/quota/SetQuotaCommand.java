@@ -35,7 +35,7 @@ public final class SetQuotaCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
-        String path = in.word(0);
+        String path = in.pathWord(0);
         if (path.startsWith(QuotaPaths.ROOT)) {
             throw new CommandFailure("cannot set a quota under the path: " + QuotaPaths.ROOT);
         }

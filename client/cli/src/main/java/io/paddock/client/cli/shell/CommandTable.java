@@ -11,6 +11,9 @@ public final class CommandTable {
 
     private static final int TYPOS_MAX = 2;
 
+    /** Commands that ZooKeeper has removed, and their replacements. */
+    private static final Map<String, String> REMOVED = Map.of("rmr", "deleteall", "ls2", "ls -s");
+
     private final Map<String, Command> commands = new TreeMap<>();
 
     public CommandTable add(Command command) {
@@ -37,6 +40,23 @@ public final class CommandTable {
                 .forEach(command ->
                         text.append('\t').append(command.spec().usage()).append('\n'));
         return text.toString();
+    }
+
+    /** Returns what a person probably meant, or null. Unlike {@link #nearest}, it is no part of the output for scripts. */
+    String suggestion(String typed) {
+        if (REMOVED.containsKey(typed)) {
+            return REMOVED.get(typed);
+        }
+        for (int i = 1; i < typed.length(); i++) {
+            String swapped = typed.substring(0, i - 1) + typed.charAt(i) + typed.charAt(i - 1) + typed.substring(i + 1);
+            if (commands.containsKey(swapped)) {
+                return swapped;
+            }
+        }
+        String nearest = nearest(typed);
+        boolean similar =
+                nearest != null && (nearest.equalsIgnoreCase(typed) || 2 * distance(typed, nearest) <= typed.length());
+        return similar ? nearest : null;
     }
 
     /** The name that is nearest to a mistyped one; null if none is near. */

@@ -15,7 +15,8 @@ final class ConnectCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of(
                     "connect", "host:port", "Closes the session and opens a new one, with the same or other servers.")
             .examples("connect", "connect a:2181,b:2181/app")
-            .withoutSession();
+            .withoutSession()
+            .optional(1);
 
     @Override
     public CommandSpec spec() {

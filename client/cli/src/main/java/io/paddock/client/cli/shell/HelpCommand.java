@@ -24,7 +24,8 @@ final class HelpCommand implements Command {
                     "help", "[command]", "Explains a command, or lists all of them; help more lists Paddock's own.")
             .examples("help create", "help more")
             .ours()
-            .withoutSession();
+            .withoutSession()
+            .optional(1);
 
     private final CommandTable commands;
 
@@ -57,7 +58,7 @@ final class HelpCommand implements Command {
         } else {
             Command command = commands.find(name);
             if (command == null) {
-                String nearest = commands.nearest(name);
+                String nearest = in.output().showsHints() ? commands.suggestion(name) : commands.nearest(name);
                 throw new CommandFailure(
                         "There is no command " + name + ".", nearest == null ? null : "Did you mean " + nearest + "?");
             }

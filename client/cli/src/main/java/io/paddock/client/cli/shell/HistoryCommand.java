@@ -4,6 +4,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.line.LineHistory;
+import io.paddock.client.cli.line.PasswordDetector;
 import io.paddock.client.cli.output.Message;
 
 /** {@code history}. */
@@ -13,10 +14,12 @@ final class HistoryCommand implements Command {
             .examples("history")
             .withoutSession();
 
-    private final LineHistory history;
+    private final Shell shell;
+    private final PasswordDetector detector;
 
-    HistoryCommand(LineHistory history) {
-        this.history = history;
+    HistoryCommand(Shell shell) {
+        this.shell = shell;
+        this.detector = new PasswordDetector(name -> shell.commands().find(name) != null);
     }
 
     @Override
@@ -26,11 +29,21 @@ final class HistoryCommand implements Command {
 
     @Override
     public void run(Invocation in) {
-        for (LineHistory.Entry entry : history.shown()) {
-            in.output().show(new Message(entry.number() + " - " + entry.line() + "\n", json -> {
+        for (LineHistory.Entry entry : shell.history().shown()) {
+            String line = shell.isInteractive() ? withoutPassword(entry.line()) : entry.line();
+            in.output().show(new Message(entry.number() + " - " + line + "\n", json -> {
                 json.writeNumberField("number", entry.number());
-                json.writeStringField("line", entry.line());
+                json.writeStringField("line", line);
             }));
         }
+    }
+
+    /** Keeps the name of a command, so that the user can find the number for {@code redo}. */
+    private String withoutPassword(String line) {
+        if (!detector.mayHoldPassword(line)) {
+            return line;
+        }
+        String name = line.strip().split("\\s", 2)[0];
+        return (detector.isCommand().test(name) ? name + " " : "") + "(hidden: may hold a password)";
     }
 }

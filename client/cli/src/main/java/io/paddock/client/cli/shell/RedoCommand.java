@@ -13,7 +13,8 @@ final class RedoCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of(
                     "redo", "cmdno", "Executes a line again, by its number in the history.")
             .examples("redo 3")
-            .withoutSession();
+            .withoutSession()
+            .optional(1);
 
     private final Shell shell;
 
@@ -40,7 +41,7 @@ final class RedoCommand implements Command {
             throw new CommandFailure("No redoing redos", "history shows the number of the original command.");
         }
         shell.history().note(line);
-        shell.repeat(words);
+        shell.repeat(line);
     }
 
     private static int number(String word) throws CommandFailure {

@@ -5,6 +5,7 @@ import io.paddock.client.cli.command.Failures;
 import io.paddock.client.cli.command.Invoker;
 import io.paddock.client.cli.connection.Connection;
 import io.paddock.client.cli.line.LineHistory;
+import io.paddock.client.cli.line.TypedCommand;
 import io.paddock.client.cli.line.Words;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
@@ -39,7 +40,7 @@ public final class Shell {
         this.output = output;
         this.invoker = invoker;
         commands.add(new HelpCommand(commands))
-                .add(new HistoryCommand(history))
+                .add(new HistoryCommand(this))
                 .add(new RedoCommand(this))
                 .add(new ConnectCommand())
                 .add(new CloseCommand())
@@ -72,6 +73,11 @@ public final class Shell {
         over = true;
     }
 
+    /** See {@link Invoker#isInteractive}. */
+    public boolean isInteractive() {
+        return invoker.isInteractive();
+    }
+
     public LineHistory history() {
         return history;
     }
@@ -84,19 +90,37 @@ public final class Shell {
     /** A line as it was typed. An empty one does nothing and does not count, nor does a comment. */
     public void executeLine(String line) {
         cancelled = false;
-        if (line.isEmpty() || line.charAt(0) == '#') {
+        if (line.isEmpty() || line.charAt(0) == '#' || (isInteractive() && line.isBlank())) {
             return;
         }
         history.note(line);
-        execute(Words.of(line));
+        parseAndExecute(line);
         cancelled = exitCode == Invoker.CANCELLED;
         history.advance();
     }
 
     /** The words of another line take the place of those that are being executed, and leave the exit code. */
-    void repeat(List<String> words) {
-        execute(words);
+    void repeat(String line) {
+        parseAndExecute(line);
         repeatedCode = exitCode;
+    }
+
+    private void parseAndExecute(String line) {
+        if (!isInteractive()) {
+            execute(Words.of(line));
+            return;
+        }
+        TypedCommand typed = TypedCommand.last(line);
+        if (typed.isWellFormed()) {
+            execute(typed.values());
+        } else {
+            Failures.report(
+                    Invoker.asksForJson(typed.values()) ? output.as(Format.JSON) : output,
+                    "Usage",
+                    "A quote ends in the middle of an argument, so the command did not run.",
+                    "Put the argument in double quotes, and write each double quote inside it as \\\".");
+            exitCode = Invoker.FAILURE;
+        }
     }
 
     /** Words, of which the first is the name of the command. */
@@ -122,11 +146,15 @@ public final class Shell {
     }
 
     private void unknown(String name, List<String> words) {
-        String nearest = commands.nearest(name);
-        String hint = nearest == null ? "help lists the commands." : "Did you mean " + nearest + "?";
         Output chosen = Invoker.asksForJson(words) ? output.as(Format.JSON) : output;
+        String nearest = chosen.showsHints() ? commands.suggestion(name) : commands.nearest(name);
+        String hint = nearest == null ? "help lists the commands." : "Did you mean " + nearest + "?";
         String message = "Command not found: Command not found " + name;
-        Failures.report(chosen, "UnknownCommand", chosen.isJson() ? message : commands.usage() + message, hint);
+        Failures.report(
+                chosen,
+                "UnknownCommand",
+                chosen.isJson() || isInteractive() ? message : commands.usage() + message,
+                hint);
         exitCode = UNKNOWN;
     }
 

@@ -22,7 +22,8 @@ public final class ImportCommand implements Command {
             .longOption("dry-run", null, "Only report what would be done")
             .examples("import app.jsonl", "import --dry-run app.jsonl /copy")
             .ours()
-            .needs(1);
+            .needs(1)
+            .optional(1);
 
     @Override
     public CommandSpec spec() {
@@ -32,7 +33,7 @@ public final class ImportCommand implements Command {
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         Path file = Path.of(in.word(0));
-        String destination = in.count() > 1 ? PathCheck.valid(in.word(1)) : null;
+        String destination = in.count() > 1 ? PathCheck.valid(in.pathWord(1)) : null;
         ImportRun run = null;
         try (ImportFile source = ImportFile.open(file)) {
             String root;

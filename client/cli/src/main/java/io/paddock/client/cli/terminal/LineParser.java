@@ -1,40 +1,46 @@
 package io.paddock.client.cli.terminal;
 
+import io.paddock.client.cli.line.TypedCommand;
+import io.paddock.client.cli.line.TypedWord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.reader.CompletingParsedLine;
+import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/**
- * Cuts the line that is being typed for completion. It refuses nothing and has no escape: what {@code Words} makes of the
- * line in the end is none of its business.
- */
+/** Tells JLine which word to complete, and whether Enter ends the command. */
 final class LineParser implements Parser {
+
+    private final boolean interactive;
+
+    /** @param interactive false if lines follow the rules of scripts */
+    LineParser(boolean interactive) {
+        this.interactive = interactive;
+    }
 
     @Override
     public ParsedLine parse(String line, int cursor, ParseContext context) {
-        List<String> words = new ArrayList<>();
-        int at = 0;
-        int start = 0;
-        char quote = 0;
-        boolean inWord = false;
-        for (; at < cursor; at++) {
-            char c = line.charAt(at);
-            if (!inWord && c != ' ') {
-                inWord = true;
-                start = at;
-                quote = c == '"' || c == '\'' ? c : 0;
-            } else if (inWord && (quote == 0 ? c == ' ' : c == quote)) {
-                words.add(line.substring(quote == 0 ? start : start + 1, at));
-                inWord = false;
-                quote = 0;
-            }
+        if (interactive
+                && context == ParseContext.ACCEPT_LINE
+                && TypedCommand.last(line).isOpen()) {
+            throw new EOFError(-1, -1, "The closing quote is missing");
         }
-        String last = inWord ? line.substring(start, cursor) : "";
-        char open = inWord ? quote : 0;
-        words.add(open == 0 ? last : last.substring(1));
-        return new Typed(line, cursor, words, last, open);
+        // JLine's cursor counts code points.
+        int end = line.offsetByCodePoints(0, Math.min(cursor, length(line)));
+        TypedCommand command = TypedCommand.last(line.substring(0, end));
+        List<String> words = new ArrayList<>(command.values());
+        String raw =
+                words.isEmpty() ? "" : command.words().get(words.size() - 1).raw();
+        if (words.isEmpty() || !command.text().endsWith(raw)) {
+            raw = "";
+            words.add("");
+        }
+        return new Typed(line, cursor, words, raw, interactive);
+    }
+
+    private static int length(String text) {
+        return text.codePointCount(0, text.length());
     }
 
     @Override
@@ -42,11 +48,8 @@ final class LineParser implements Parser {
         return false;
     }
 
-    /**
-     * @param raw the last word as it stands in the line
-     * @param quote that it began with and that is still open; 0 for none
-     */
-    private record Typed(String line, int cursor, List<String> words, String raw, char quote)
+    /** @param raw the last word as it was typed */
+    private record Typed(String line, int cursor, List<String> words, String raw, boolean interactive)
             implements CompletingParsedLine {
 
         @Override
@@ -67,20 +70,23 @@ final class LineParser implements Parser {
         @Override
         public CharSequence escape(CharSequence candidate, boolean complete) {
             String text = candidate.toString();
-            if (quote != 0) {
-                return quote + text + (complete ? quote : "");
+            if (!complete && text.equals(word())) {
+                return raw; // JLine erases this many characters before it shows a menu.
             }
-            return text.indexOf(' ') >= 0 ? '"' + text + (complete ? "\"" : "") : text;
+            String quoted = TypedWord.quote(text);
+            // By the rules of scripts, a path cannot continue after its closing quote.
+            boolean staysOpen = !interactive && !complete && !quoted.equals(text);
+            return staysOpen ? quoted.substring(0, quoted.length() - 1) : quoted;
         }
 
         @Override
         public int rawWordCursor() {
-            return raw.length();
+            return length(raw);
         }
 
         @Override
         public int rawWordLength() {
-            return raw.length();
+            return length(raw);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.paddock.client.cli.terminal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.paddock.client.cli.line.Words;
+import io.paddock.client.cli.line.PasswordDetector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,24 +24,17 @@ import org.jline.reader.impl.history.DefaultHistory;
  */
 final class PasswordFreeHistory extends DefaultHistory {
 
-    /** SHA-1, SHA-256 or SHA-512 in Base64. */
-    private static final String HASH = "([a-z0-9+/]{27}=|[a-z0-9+/]{43}=|[a-z0-9+/]{86}==)";
-
-    /** The command, its usual arguments, an {@code auth} ACL entry with an ID, or a {@code digest} entry without a hash. */
-    private static final Pattern CREDENTIALS = Pattern.compile("(?i)addauth|digest[\"']?\\s+[^\\s:]+:"
-            + "|\\bauth:(?!:[cdrwa]*([\\s,\"']|$))" + "|\\bdigest:(?![^\\s:]*:" + HASH + ":)");
-
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
-    private final Predicate<String> isCommand;
+    private final PasswordDetector detector;
 
     PasswordFreeHistory(Predicate<String> isCommand) {
-        this.isCommand = isCommand;
+        this.detector = new PasswordDetector(isCommand);
     }
 
     @Override
     public boolean isPersistable(Entry entry) {
-        return !mayHoldPassword(entry.line());
+        return !detector.mayHoldPassword(entry.line());
     }
 
     /**
@@ -77,7 +69,7 @@ final class PasswordFreeHistory extends DefaultHistory {
 
     /** The file has one entry per line. ISO 8859-1 preserves the bytes of the other entries, whatever their encoding. */
     private byte[] withoutPasswords(byte[] content, boolean exclusive) {
-        Predicate<String> remove = exclusive ? this::mayHoldPassword : CREDENTIALS.asPredicate();
+        Predicate<String> remove = exclusive ? detector::mayHoldPassword : PasswordDetector::hasCredentials;
         return Arrays.stream(new String(content, ISO_8859_1).split("(?<=\n)"))
                 .filter(line -> !remove.test(unescape(line)))
                 .collect(Collectors.joining())
@@ -86,18 +78,5 @@ final class PasswordFreeHistory extends DefaultHistory {
 
     private static String unescape(String line) {
         return ESCAPE.matcher(line).replaceAll(escape -> "nr".contains(escape.group(1)) ? "\n" : "$1");
-    }
-
-    private boolean mayHoldPassword(String entry) {
-        return CREDENTIALS.matcher(entry).find() || entry.lines().anyMatch(this::isUnrecognized);
-    }
-
-    /** A line without a command may be a mistyped {@code addauth} or a bare password, unless its first argument is a path. */
-    private boolean isUnrecognized(String line) {
-        List<String> words = Words.of(line);
-        if (words.isEmpty() || line.startsWith("#") || isCommand.test(words.get(0))) {
-            return false;
-        }
-        return words.size() < 2 || !words.get(1).startsWith("/");
     }
 }

@@ -2,14 +2,17 @@ package io.paddock.client.cli.terminal;
 
 import io.paddock.client.cli.command.Screen;
 import io.paddock.client.cli.connection.Connection;
+import io.paddock.client.cli.line.TypedCommand;
 import io.paddock.client.cli.output.Printable;
 import io.paddock.client.cli.output.Sink;
 import io.paddock.client.cli.shell.Shell;
 import java.io.IOException;
+import java.util.List;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.Widget;
 import org.jline.reader.impl.LineReaderImpl;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -78,11 +81,15 @@ public final class TerminalConsole implements AutoCloseable {
         LineReader reader = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .history(history)
-                .parser(new LineParser())
+                .parser(new LineParser(shell.isInteractive()))
                 .completer(new ShellCompleter(shell.commands(), connection))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
+                .variable(LineReader.SECONDARY_PROMPT_PATTERN, "> ")
                 .build();
+        if (shell.isInteractive()) {
+            keepTabsInValues(reader);
+        }
         HistoryFile.use(reader, history, sink);
         sink.use(reader);
         connection.listenTo(state -> refresh(reader, shell));
@@ -102,10 +109,26 @@ public final class TerminalConsole implements AutoCloseable {
         sink.use(null);
     }
 
-    /** What was pasted may have several lines: each is a command, and Ctrl-C drops those that are left. */
+    /** Some terminals send a paste as ordinary keys. Completion would swallow the tabs of a pasted value. */
+    private static void keepTabsInValues(LineReader reader) {
+        Widget complete = reader.getWidgets().get(LineReader.EXPAND_OR_COMPLETE);
+        reader.getWidgets().put(LineReader.EXPAND_OR_COMPLETE, () -> {
+            TypedCommand typed = TypedCommand.last(reader.getBuffer().upToCursor());
+            if (!typed.isOpen() || typed.values().get(typed.words().size() - 1).matches("/.*")) {
+                return complete.apply();
+            }
+            reader.getBuffer().write('\t');
+            return true;
+        });
+    }
+
+    /** A paste may have several commands, and Ctrl-C drops those that are left. */
     private void execute(String typed, Shell shell) {
         boolean first = true;
-        for (String line : typed.split("\r\n|\r|\n", -1)) {
+        List<String> lines = shell.isInteractive()
+                ? TypedCommand.split(typed).stream().map(TypedCommand::text).toList()
+                : List.of(typed.split("\r\n|\r|\n", -1));
+        for (String line : lines) {
             if (shell.isOver() || !first && shell.wasCancelled()) {
                 return;
             }

@@ -12,7 +12,8 @@ public final class PrintWatchesCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of(
                     "printwatches", "on|off", "Shows or sets whether watch events are printed.")
             .examples("printwatches", "printwatches off")
-            .withoutSession();
+            .withoutSession()
+            .optional(1);
 
     @Override
     public CommandSpec spec() {

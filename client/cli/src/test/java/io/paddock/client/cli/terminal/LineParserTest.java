@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class LineParserTest {
 
     private static CompletingParsedLine typed(String line) {
-        return (CompletingParsedLine) new LineParser().parse(line, line.length(), ParseContext.COMPLETE);
+        return (CompletingParsedLine) new LineParser(true).parse(line, line.length(), ParseContext.COMPLETE);
     }
 
     @Test
@@ -37,6 +37,6 @@ class LineParserTest {
     @Test
     void nothingIsRefusedOrAnEscape() {
         assertThat(typed("set /a 'unclosed").words()).containsExactly("set", "/a", "unclosed");
-        assertThat(new LineParser().isEscapeChar('\\')).isFalse();
+        assertThat(new LineParser(true).isEscapeChar('\\')).isFalse();
     }
 }

@@ -1,0 +1,61 @@
+package io.paddock.client.cli.line;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A command as a person types it at the prompt (specification, cli 4). Unlike {@link Words}, which serves scripts, this parser never drops text.
+ *
+ * @param text may span lines inside quotes
+ * @param words empty for a comment
+ */
+public record TypedCommand(String text, List<TypedWord> words) {
+
+    /** Splits the input at the line breaks outside quotes. Returns at least one command. */
+    public static List<TypedCommand> split(String input) {
+        String text = input.replace("\r\n", "\n").replace('\r', '\n');
+        List<TypedCommand> commands = new ArrayList<>();
+        for (int start = 0; start <= text.length(); ) {
+            TypedCommand command = read(text, start);
+            commands.add(command);
+            start += command.text.length() + 1;
+        }
+        return commands;
+    }
+
+    /** Returns the command at the end of the input. */
+    public static TypedCommand last(String input) {
+        List<TypedCommand> commands = split(input);
+        return commands.get(commands.size() - 1);
+    }
+
+    private static TypedCommand read(String text, int start) {
+        List<TypedWord> words = new ArrayList<>();
+        boolean comment = text.startsWith("#", start);
+        int at = start;
+        while (at < text.length() && text.charAt(at) != '\n') {
+            if (comment || TypedWord.isSeparator(text.charAt(at))) {
+                at++;
+            } else {
+                TypedWord word = TypedWord.read(text, at);
+                words.add(word);
+                at += word.raw().length();
+            }
+        }
+        return new TypedCommand(text.substring(start, at), List.copyOf(words));
+    }
+
+    /** The words without their quotes. */
+    public List<String> values() {
+        return words.stream().map(TypedWord::value).toList();
+    }
+
+    /** Whether a quote is open, so that the command continues on the next line. */
+    public boolean isOpen() {
+        return words.stream().anyMatch(word -> word.state() == TypedWord.State.OPEN);
+    }
+
+    public boolean isWellFormed() {
+        return words.stream().allMatch(word -> word.state() == TypedWord.State.COMPLETE);
+    }
+}
