@@ -1,10 +1,10 @@
 package io.paddock.client;
 
+import io.paddock.common.ConnectFailure;
 import io.paddock.common.tls.TlsFailure;
 import io.paddock.common.tls.TlsRequired;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -69,17 +69,19 @@ public final class FourLetterWord {
                     ? converse(socket, word, end)
                     : converse(tls.getSocketFactory().createSocket(socket, name, port, true), word, end);
         } catch (SocketTimeoutException e) {
-            throw new IOException("No answer from " + place + " within " + limit.toMillis() + " ms.", e);
-        } catch (ConnectException e) {
-            throw new IOException("Cannot connect to " + place + ": " + e.getMessage(), e);
+            String message = "No answer from " + place + " within " + limit.toMillis() + " ms.";
+            throw socket.isConnected() ? new IOException(message, e) : new ConnectFailure(message, e);
         } catch (UnknownHostException e) {
             throw e;
         } catch (SSLException e) {
             throw new IOException("TLS connection to " + place + " failed: " + TlsFailure.explanation(e, "server"), e);
         } catch (IOException e) {
+            if (!socket.isConnected()) {
+                throw new ConnectFailure("Cannot connect to " + place + ": " + e.getMessage(), e);
+            }
             // A server that rejects the certificate closes at once. The next write then fails before its alert is read.
-            String hint = tls != null && socket.isConnected()
-                    ? ". The server may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
+            String hint = tls != null
+                    ? ". The server may be at its connection limit, or may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
                     : "";
             throw new IOException("The connection to " + place + " broke: " + e.getMessage() + hint, e);
         }

@@ -7,6 +7,7 @@ import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.Space;
 import io.paddock.server.admin.status.StatusParser;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,25 @@ class ServerStatusTest {
         assertThat(StatusParser.used(USED.replaceFirst("Bytes.*\n", "")).tree().bytes())
                 .as("an earlier release")
                 .isNull();
+    }
+
+    @Test
+    void everyShortageIsRecognized() {
+        for (SpaceReport.Shortage shortage : SpaceReport.Shortage.values()) {
+            assertThat(StatusParser.used(new SpaceReport(List.of(), shortage.text()).text())
+                            .shortage())
+                    .isEqualTo(shortage);
+        }
+    }
+
+    @Test
+    void theAdminServersFieldsMeanTheSameAsSrvr() {
+        Map<String, Object> stats =
+                Map.of("server_state", "follower", "last_processed_zxid", 26L, "num_alive_client_connections", 2L);
+        assertThat(StatusParser.serverStats(Map.of("version", "3.8.4-abc", "node_count", 5L, "server_stats", stats)))
+                .isEqualTo(StatusParser.srvr(
+                        "Zookeeper version: 3.8.4-abc\nConnections: 2\nZxid: 0x1a\nMode: follower\nNode count: 5\n"));
+        assertThat(StatusParser.serverStats(Map.of("server_stats", "text"))).isEqualTo(ServerStatus.NONE);
     }
 
     @Test

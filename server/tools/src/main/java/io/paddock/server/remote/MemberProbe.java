@@ -15,21 +15,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Asks single servers for their state, their ID and the membership. Thread-safe. */
-record MemberProbe(Probe probe, ClientSettings settings) {
+/**
+ * Asks single servers for their state, their ID and the membership. Thread-safe.
+ *
+ * @param firstTimeout for a server's first response; a server that has responded gets the probe's full timeout
+ */
+record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) {
 
     /** @param ensemble null if the server has not revealed the membership */
     record Reply(Member member, Ensemble ensemble) {}
 
-    /** Enough for the two or three commands that one server gets. */
+    /** Short, so that a failed server does not hold up every command. */
+    private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(4);
+
+    /** For a DNS lookup, or a session. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
+    MemberProbe(Probe probe, ClientSettings settings) {
+        this(probe, settings, FIRST_TIMEOUT);
+    }
+
+    /** Returns a probe that gives the first response the full timeout too. */
+    MemberProbe patient() {
+        return new MemberProbe(probe, settings, probe.timeout());
+    }
+
     List<Reply> ask(List<Server> addresses) throws InterruptedException {
-        return Parallel.map(addresses, LIMIT, this::ask, (address, failure) -> failed(address, null, failure));
+        List<Status> statuses = Parallel.map(
+                addresses, firstTimeout.multipliedBy(2), probe.withTimeout(firstTimeout)::statusOf, Status::failed);
+        return Parallel.map(
+                statuses,
+                probe.timeout().multipliedBy(3),
+                this::complete,
+                (status, failure) -> failed(status.server(), null, failure));
     }
 
     List<Reply> askByUrl(List<URI> urls) throws InterruptedException {
-        return Parallel.map(urls, LIMIT, this::ask, (url, failure) -> failed(null, url, failure));
+        return Parallel.map(
+                urls, firstTimeout.multipliedBy(3), this::ask, (url, failure) -> failed(null, url, failure));
     }
 
     /** For servers that allow only {@code srvr}. A session may read {@code /zookeeper/config}. The ID in its reply is only the lowest byte. */
@@ -41,9 +64,9 @@ record MemberProbe(Probe probe, ClientSettings settings) {
                 (member, failure) -> new Reply(member.withId(Member.UNKNOWN_ID), null));
     }
 
-    private Reply ask(Server address) {
-        Status status = probe.statusOf(address);
-        String peer = status.report().isPaddock() ? probe.askIfAllowed(address, "peer") : "";
+    private Reply complete(Status status) throws IOException {
+        Server address = status.server();
+        String peer = status.report().isPaddock() ? askPeer(address) : "";
         PeerReport report = StatusParser.peer(peer);
         if (status.isServing() && status.mode() != Mode.STANDALONE && report.id() == Member.UNKNOWN_ID) {
             report = StatusParser.peer(peer + probe.askIfAllowed(address, "conf"));
@@ -51,11 +74,26 @@ record MemberProbe(Probe probe, ClientSettings settings) {
         return new Reply(new Member(report.id(), address, status.withPeer(report), null), report.members());
     }
 
+    /** An earlier release may close the connection. Any other failure counts, because the missing response could hide a problem. */
+    private String askPeer(Server address) throws IOException {
+        try {
+            return probe.ask(address, "peer");
+        } catch (IOException e) {
+            if (e instanceof Probe.NotAllowed || Outcome.of(e) == Outcome.CLOSED) {
+                return "";
+            }
+            throw e;
+        }
+    }
+
     /** Prefers the client port, which tells more. It may be out of reach, or use TLS. */
-    private Reply ask(URI url) throws IOException {
+    private Reply ask(URI url) throws IOException, InterruptedException {
         AdminClient admin = new AdminClient(url, settings);
         Map<String, Object> config = admin.query("configuration");
         if (config.get("error") instanceof String error) {
+            if (!StatusParser.srvr(error).isRunning()) {
+                throw new IOException(url + " responded with an error: " + error);
+            }
             return new Reply(new Member(Member.UNKNOWN_ID, null, Status.of(null, error), url), null);
         }
         ServerStatus stats = StatusParser.serverStats(admin.query("server_stats"));
@@ -68,13 +106,14 @@ record MemberProbe(Probe probe, ClientSettings settings) {
                 ? number
                 : Member.UNKNOWN_ID;
         if (config.get("client_port") instanceof Long port && port > 0 && port <= 65_535) {
-            Reply reply = ask(new Server(url.getHost().replaceAll("^\\[|]$", ""), port.intValue()));
+            Reply reply = ask(List.of(new Server(url.getHost().replaceAll("^\\[|]$", ""), port.intValue())))
+                    .get(0);
             Member member = reply.member();
             if (member.isRunning() && (member.id() == id || member.id() == Member.UNKNOWN_ID)) {
                 return new Reply(member.withId(id).withUrl(url), reply.ensemble());
             }
         }
-        return new Reply(new Member(id, null, new Status(null, stats, true, null), url), null);
+        return new Reply(new Member(id, null, new Status(null, stats, Outcome.RESPONDED, null), url), null);
     }
 
     private Reply askBySession(Member member) throws IOException, InterruptedException {

@@ -36,7 +36,7 @@ public final class MemberSearch {
     private final List<Server> addresses;
     private final List<URI> urls;
     private final ClientSettings settings;
-    private final MemberProbe probe;
+    private MemberProbe probe;
 
     /** The lowest byte of the ID, for servers that do not state their ID. */
     private final Map<Server, Long> idBytes = new HashMap<>();
@@ -72,17 +72,48 @@ public final class MemberSearch {
             throws InterruptedException {
         MemberSearch search = new MemberSearch(List.of(address), List.of(), new MemberProbe(probe, null));
         Map<Long, Member> byId = new LinkedHashMap<>();
-        byId.put(id, new Member(id, address, probe.statusOf(address), null));
+        byId.put(
+                id,
+                new Member(
+                        id,
+                        address,
+                        probe.withTimeout(search.probe.firstTimeout()).statusOf(address),
+                        null));
         if (configured != null) {
             search.ensemble = configured;
-            search.askUnnamed(byId);
+            search.askUnnamed(byId, search.probe);
             search.addUnasked(byId);
         }
         return List.copyOf(byId.values());
     }
 
-    /** Asks every server again. */
+    /** Gives every response this much time. */
+    public void setTimeout(Duration timeout) {
+        probe = new MemberProbe(probe.probe().withTimeout(timeout), settings, timeout);
+    }
+
+    /** For further commands to the servers that were found. */
+    public Probe probe() {
+        return probe.probe();
+    }
+
+    /** Asks every server again. Before it reports an outage, it gives slow servers more time. */
     public Members findAll() throws InterruptedException {
+        Members members = findAll(probe);
+        return mayOnlyBeSlow(members.list()) && !probe.equals(probe.patient()) ? findAll(probe.patient()) : members;
+    }
+
+    /** If no server has responded at all, this machine or its DNS may be slow, so even a timeout before the connection counts. */
+    private static boolean mayOnlyBeSlow(List<Member> members) {
+        boolean anyResponded = members.stream().anyMatch(Member::isRunning);
+        return members.stream().noneMatch(member -> member.report().hasLeader() || isStandalone(member))
+                && members.stream()
+                        .map(Member::outcome)
+                        .anyMatch(outcome ->
+                                outcome == Outcome.SILENT || (outcome == Outcome.TIMED_OUT && !anyResponded));
+    }
+
+    private Members findAll(MemberProbe probe) throws InterruptedException {
         List<Reply> named = new ArrayList<>(probe.askByUrl(urls));
         // Two names of one address count once.
         List<InetSocketAddress> resolved = addresses.size() > 1 ? MemberProbe.resolve(addresses) : List.of();
@@ -106,16 +137,25 @@ public final class MemberSearch {
         List<Member> others = new ArrayList<>();
         for (Reply reply : named) {
             Member member = identify(reply.member());
-            if (ensemble.peer(member.id()) == null || isStandalone(member)) {
+            Member sameId = byId.get(member.id());
+            if (ensemble.peer(member.id()) == null
+                    || isStandalone(member)
+                    || (sameId != null && member.isOtherProcessThan(sameId))) {
                 others.add(member);
             } else {
-                byId.merge(member.id(), member, (first, second) -> first.isRunning() ? first : second);
+                byId.merge(member.id(), member, MemberSearch::merge);
             }
         }
         // A named server may have been behind. The others may know a newer membership, with more servers.
-        if (learnMembership(askUnnamed(byId))) {
-            askUnnamed(byId);
-            byId.keySet().removeIf(id -> ensemble.peer(id) == null && !isNamed(byId.get(id)));
+        List<Reply> all = new ArrayList<>(named);
+        all.addAll(askUnnamed(byId, probe));
+        if (learnMembership(all)) {
+            askUnnamed(byId, probe);
+            // A former member that still has a leader may belong to a second ensemble.
+            byId.values()
+                    .removeIf(member -> ensemble.peer(member.id()) == null
+                            && !isNamed(member)
+                            && !member.report().hasLeader());
         }
         addUnasked(byId);
         // If several IDs have the same lowest byte, a named server may have been found again under its own address.
@@ -131,12 +171,27 @@ public final class MemberSearch {
         return new Members(List.copyOf(members), ensemble, settings);
     }
 
+    /** For two addresses with the same ID that may lead to one process. */
+    private static Member merge(Member first, Member second) {
+        Member kept = first.isRunning() ? first : second;
+        Member omitted = first.isRunning() ? second : first;
+        if (kept.instance() != null && omitted.instance() != null) {
+            return kept;
+        }
+        return kept.withRemark(omitted.location() + " counts as another address of " + kept.name()
+                + (omitted.isRunning() ? ". If it is another server, correct its myid." : ", and does not respond."));
+    }
+
     /** Returns the admin commands of one of the named servers. */
     public AdminClient findAdmin() throws IOException, InterruptedException {
         if (!urls.isEmpty()) {
             return new AdminClient(urls.get(0), settings);
         }
-        List<Member> named = probe.ask(addresses).stream()
+        List<Reply> replies = probe.ask(addresses);
+        if (mayOnlyBeSlow(replies.stream().map(Reply::member).toList())) {
+            replies = probe.patient().ask(addresses);
+        }
+        List<Member> named = replies.stream()
                 .map(Reply::member)
                 .sorted(Comparator.comparing(member -> !member.isServing()))
                 .toList();
@@ -166,6 +221,7 @@ public final class MemberSearch {
         List<Ensemble> stated = replies.stream()
                 .filter(reply -> reply.ensemble() != null)
                 .sorted(Comparator.comparing((Reply reply) -> reply.member().isServing())
+                        .thenComparing(MemberSearch::isLeadersList)
                         .thenComparing(reply -> reply.member().peer().recoveredEpoch())
                         .thenComparing(reply -> reply.ensemble().version())
                         .reversed())
@@ -175,11 +231,20 @@ public final class MemberSearch {
             return false;
         }
         Ensemble known = ensemble == null ? stated.get(0) : ensemble;
-        Ensemble newest = isFromFile || stated.get(0).version() > known.version() ? stated.get(0) : known;
+        // Static lists have no version that orders them, and the quorum is counted by the leader's list.
+        Ensemble newest = isFromFile
+                        || replies.stream().anyMatch(MemberSearch::isLeadersList)
+                        || stated.get(0).version() > known.version()
+                ? stated.get(0)
+                : known;
         // A server's own line may have a wildcard where the others have its host.
         ensemble = stated.stream().reduce(newest.withHostsOf(known), Ensemble::withHostsOf);
         isFromFile = false;
         return true;
+    }
+
+    private static boolean isLeadersList(Reply reply) {
+        return reply.ensemble() != null && reply.member().report().mode() == Mode.LEADER;
     }
 
     private void askBySession(List<Reply> named, boolean isMembershipStated) throws InterruptedException {
@@ -207,7 +272,7 @@ public final class MemberSearch {
     }
 
     /** Adds the members that are missing and have a known address, and returns their replies. */
-    private List<Reply> askUnnamed(Map<Long, Member> byId) throws InterruptedException {
+    private List<Reply> askUnnamed(Map<Long, Member> byId, MemberProbe probe) throws InterruptedException {
         Map<Long, Server> missing = new LinkedHashMap<>();
         for (Peer peer : ensemble.peers()) {
             Server address = addressOf(peer);
@@ -224,8 +289,13 @@ public final class MemberSearch {
             if (stated == id || stated == Member.UNKNOWN_ID) {
                 byId.put(id, reply.member().withId(id));
                 accepted.add(reply);
-            } else { // The address leads to another server, as a load balancer's does.
-                byId.put(id, new Member(id, null, null, null));
+            } else { // It may belong to another ensemble, so no command may use it.
+                byId.put(
+                        id,
+                        new Member(id, null, null, null)
+                                .withRemark("The address " + missing.get(id) + " of server " + id
+                                        + " leads to a server with the ID " + stated
+                                        + ". Check that server's myid, or add the right address to --server."));
             }
         }
         return accepted;

@@ -63,6 +63,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
         Member member;
         try {
             member = new MemberProbe(local.probe(), local)
+                    .patient()
                     .ask(List.of(config.clientAddress()))
                     .get(0)
                     .member();

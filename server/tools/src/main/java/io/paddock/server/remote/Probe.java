@@ -6,7 +6,6 @@ import io.paddock.server.admin.status.StatusParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,10 +18,23 @@ import javax.net.ssl.SSLSocket;
  * Sends four-letter commands to client ports. Thread-safe.
  *
  * @param tls null for plaintext
+ * @param timeout for one command
  */
-public record Probe(SSLContext tls) {
+public record Probe(SSLContext tls, Duration timeout) {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    /** Long enough for a server on a busy host. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    /** For a second connection that only explains why the first one has failed. */
+    private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(2);
+
+    public Probe(SSLContext tls) {
+        this(tls, TIMEOUT);
+    }
+
+    Probe withTimeout(Duration other) {
+        return new Probe(tls, other);
+    }
 
     /** Sends one command on a new connection, and returns the response. */
     public interface Exchange {
@@ -39,6 +51,25 @@ public record Probe(SSLContext tls) {
     }
 
     public Status statusOf(Server server) {
+        Status status = query(server);
+        return new Status(server, status.report(), diagnose(status), status.failure());
+    }
+
+    /** A wrong TLS setting can look like a connection limit. The reaction to a plaintext command tells them apart. */
+    private Outcome diagnose(Status status) {
+        if (tls != null && status.outcome() == Outcome.CLOSED && status.failure() != null) {
+            return switch (new Probe(null, DIAGNOSIS_TIMEOUT)
+                    .query(status.server())
+                    .outcome()) {
+                case RESPONDED -> Outcome.PLAINTEXT_PORT;
+                case TLS_REQUIRED, SILENT -> Outcome.TLS_FAILED;
+                default -> Outcome.CLOSED;
+            };
+        }
+        return status.outcome();
+    }
+
+    private Status query(Server server) {
         try {
             return Status.of(server, ask(server, "srvr"));
         } catch (IOException e) {
@@ -48,7 +79,7 @@ public record Probe(SSLContext tls) {
 
     /** Returns the response. The message of the exception is a sentence for the report. */
     public String ask(Server server, String command) throws IOException {
-        String response = retryIfClosed(() -> FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls));
+        String response = retryIfClosed(() -> FourLetterWord.ask(server.host(), server.port(), command, timeout, tls));
         if (StatusParser.isNotAllowed(response)) {
             throw new NotAllowed(command);
         }
@@ -63,8 +94,7 @@ public record Probe(SSLContext tls) {
                 return response;
             }
         } catch (IOException e) {
-            // A reset has no class of its own. The subclasses are failures to connect.
-            if (e.getCause() == null || e.getCause().getClass() != SocketException.class) {
+            if (Outcome.of(e) != Outcome.CLOSED) {
                 throw e;
             }
         }
@@ -83,8 +113,8 @@ public record Probe(SSLContext tls) {
     /** Returns the certificate chain that the server presents. Only for a probe with TLS. */
     public List<X509Certificate> certificates(Server server) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(server.host(), server.port()), (int) TIMEOUT.toMillis());
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            socket.connect(new InetSocketAddress(server.host(), server.port()), (int) timeout.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
             try (SSLSocket secure =
                     (SSLSocket) tls.getSocketFactory().createSocket(socket, server.host(), server.port(), true)) {
                 secure.startHandshake();
@@ -102,7 +132,7 @@ public record Probe(SSLContext tls) {
                 : "Check the server's load and its log, and run the check again.";
     }
 
-    private static final class NotAllowed extends IOException {
+    static final class NotAllowed extends IOException {
         NotAllowed(String command) {
             super("The server does not allow the command " + command + ".");
         }

@@ -1,35 +1,38 @@
 package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.common.tls.TlsRequired;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.PeerReport;
 import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.StatusParser;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
  * A server's response to {@code srvr}, the only command that both products always allow.
  *
- * @param hasResponse some text has arrived, though perhaps from another program
  * @param failure null if the connection has ended normally
  */
-public record Status(Server server, ServerStatus report, boolean hasResponse, IOException failure) {
+public record Status(Server server, ServerStatus report, Outcome outcome, IOException failure) {
 
     public static Status of(Server server, String srvr) {
-        return new Status(server, StatusParser.srvr(srvr), !srvr.isEmpty(), null);
+        ServerStatus report = StatusParser.srvr(srvr);
+        Outcome outcome =
+                report.isRunning() ? Outcome.RESPONDED : srvr.isEmpty() ? Outcome.CLOSED : Outcome.OTHER_PROGRAM;
+        return new Status(server, report, outcome, null);
     }
 
     public static Status failed(Server server, IOException failure) {
-        return new Status(server, ServerStatus.NONE, false, failure);
+        return new Status(server, ServerStatus.NONE, Outcome.of(failure), failure);
     }
 
     public Status withPeer(PeerReport peer) {
-        return new Status(server, report.withPeer(peer), hasResponse, failure);
+        return new Status(server, report.withPeer(peer), outcome, failure);
+    }
+
+    /** Whether some text has arrived, though perhaps from another program. */
+    public boolean hasResponse() {
+        return outcome == Outcome.RESPONDED || outcome == Outcome.OTHER_PROGRAM;
     }
 
     public Mode mode() {
@@ -64,26 +67,18 @@ public record Status(Server server, ServerStatus report, boolean hasResponse, IO
 
     /** Returns a sentence that says why the server is not serving. */
     public String problem() {
-        if (failure != null) {
-            return failedWith(TlsRequired.class) ? "The port requires TLS." : failure.getMessage();
-        }
-        return isRunningButNotServing()
-                ? "The server is running but not serving. It is starting, or has no quorum."
-                : "The port did not answer srvr. It may require TLS, be at its connection limit, or belong to another program.";
-    }
-
-    /** Returns a sentence on what helps if the server has not responded. */
-    public String remedy() {
-        if (failedWith(TlsRequired.class)) {
-            return "Pass zookeeper.client.secure=true and the zookeeper.ssl.* stores with --client-configuration.";
-        } else if (failedWith(UnknownHostException.class)) {
-            return "Correct the name, or pass an address that this machine can resolve with --server.";
-        } else if (failedWith(ConnectException.class)) {
-            return "Start the server if it is stopped. Otherwise check the port, its clientPortAddress and the firewall.";
-        } else if (failedWith(SocketTimeoutException.class)) {
-            return "Check its host, its log and the firewall. A TLS port of ZooKeeper needs --client-configuration.";
-        }
-        return "Check that the port and the TLS settings of --client-configuration match. The server's log says more.";
+        return switch (outcome) {
+            case RESPONDED -> "The server is running but not serving. It is starting, or has no quorum.";
+            case OTHER_PROGRAM -> "The response is not that of a Paddock or ZooKeeper server.";
+            case CLOSED ->
+                server == null
+                        ? failure.getMessage()
+                        : "The port " + server
+                                + " closed the connection without a response, as a server at its connection limit does.";
+            case TLS_REQUIRED -> "The port requires TLS.";
+            case PLAINTEXT_PORT -> "The port responds in plaintext, but closed the TLS connection.";
+            case UNKNOWN_HOST, NO_ROUTE, REFUSED, TIMED_OUT, SILENT, TLS_FAILED, FAILED -> failure.getMessage();
+        };
     }
 
     /** ZooKeeper 3.4 has no command and no znode that lists the members. */

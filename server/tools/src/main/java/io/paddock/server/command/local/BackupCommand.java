@@ -21,6 +21,7 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.Status;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import io.paddock.server.storage.recovery.DataDirs;
@@ -125,12 +126,15 @@ public final class BackupCommand implements Subcommand, Aliased {
             return new Committed(status.zxid(), askedAtMs - (status.mode() == Mode.STANDALONE ? 0 : lagMs));
         } else if (!values.isMember()) {
             return new Committed(Long.MAX_VALUE, askedAtMs);
-        } else if (values.isSecure() && status.failure() != null) {
+        } else if (values.isSecure() && (status.outcome().isAboutTls() || status.outcome() == Outcome.FAILED)) {
             terminal.error("cannot query the server on TLS port " + address.port() + ": " + status.problem());
             terminal.note("This command reads the zookeeper.ssl.* properties of its trust store and key store from"
                     + " CLIENT_JVMFLAGS, or from the --client-configuration of paddock backup take.");
         } else {
             terminal.error("the server does not answer on port " + address.port() + ", or has no quorum.");
+            if (!status.report().isRunning()) {
+                terminal.note(status.problem());
+            }
             terminal.note("A member's log can hold uncommitted transactions, and only a running server knows the last"
                     + " committed zxid. Take the backup on a member that is serving requests.");
         }

@@ -6,9 +6,9 @@ import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Peer.ClientAddress;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -45,8 +45,12 @@ final class Leave extends MemberStep {
             String why = session.whyNotServed();
             if (why != null) {
                 Status status = settings.probe().statusOf(address);
-                boolean isRejected = session.client().isEnded()
-                        || (tls && !status.hasResponse() && !status.failedWith(ConnectException.class));
+                if (status.outcome() == Outcome.CLOSED) {
+                    throw new IOException(
+                            status.problem() + " " + status.outcome().remedy());
+                }
+                boolean isRejected =
+                        session.client().isEnded() || status.outcome().isAboutTls();
                 throw new IOException(
                         isRejected
                                 ? "cannot connect to " + address + ": " + why + ". Set the "

@@ -23,6 +23,13 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usag
         return member.isRunning() || role == Role.STARTING;
     }
 
+    /** Every release that reports its own number also reports its heap in {@code used}. */
+    boolean lacksUsage() {
+        return member.isServing()
+                && member.peer().facts().release() != null
+                && usage.resources().stream().noneMatch(Space.Resource::isHeap);
+    }
+
     Long id() {
         return member.id() == Member.UNKNOWN_ID ? null : member.id();
     }

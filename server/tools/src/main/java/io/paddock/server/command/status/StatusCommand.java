@@ -11,6 +11,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.remote.Members;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -30,6 +31,9 @@ import picocli.CommandLine.Option;
         footer = "Exit codes: 0 healthy, 3 degraded, 4 no quorum or writes fail.")
 public final class StatusCommand implements Subcommand {
 
+    /** Linux gives up a connection attempt soon after this, and Java reports that as a refusal. */
+    private static final int TIMEOUT_S_MAX = 120;
+
     @Mixin
     ServerOptions servers;
 
@@ -39,6 +43,12 @@ public final class StatusCommand implements Subcommand {
     @Option(names = "--interval", paramLabel = "SECONDS", description = "The pause between refreshes; default: 2.")
     int intervalS = 2;
 
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "The wait for a response; default: 4, or 15 in an outage.")
+    Integer timeoutS;
+
     @Option(names = "--json", description = "Print JSON, one line for each refresh.")
     boolean json;
 
@@ -46,11 +56,16 @@ public final class StatusCommand implements Subcommand {
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
         if (intervalS < 1) {
             throw new UsageError("--interval is " + intervalS + "; it must be at least 1 second.");
+        } else if (timeoutS != null && (timeoutS < 1 || timeoutS > TIMEOUT_S_MAX)) {
+            throw new UsageError("--timeout is " + timeoutS + "; it must be from 1 to " + TIMEOUT_S_MAX + " seconds.");
         }
         MemberSearch search = servers.search(terminal);
+        if (timeoutS != null) {
+            search.setTimeout(Duration.ofSeconds(timeoutS));
+        }
         while (true) {
             Members members = search.findAll();
-            List<ServerRow> rows = LocalStart.addTo(new Survey(members).rows(), terminal);
+            List<ServerRow> rows = LocalStart.addTo(new Survey(members, search.probe()).rows(), terminal);
             Verdict verdict = Verdict.of(rows, members.ensemble());
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             if (json) {
@@ -93,6 +108,7 @@ public final class StatusCommand implements Subcommand {
         terminal.println();
         terminal.println(verdict.state().toUpperCase(Locale.ROOT) + ": " + verdict.summary());
         verdict.problems().forEach(problem -> terminal.println("- " + problem));
+        rows.forEach(row -> row.member().remarks().forEach(terminal::println));
         if (rows.stream().anyMatch(row -> row.role().isActive() && row.member().status() == null)) {
             terminal.println("Some client ports are not in the server.N lines. Add them to --server for all figures.");
         }
@@ -143,6 +159,7 @@ public final class StatusCommand implements Subcommand {
         fields.put("tree_limit_bytes", row.usage().tree().limitBytes());
         fields.put("disk_bytes", row.usage().disk().bytes());
         fields.put("disk_limit_bytes", row.usage().disk().limitBytes());
+        fields.put("remarks", row.member().remarks());
         return fields;
     }
 }

@@ -8,12 +8,10 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.remote.Lag;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.Parallel;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +22,6 @@ import java.util.stream.Stream;
 /** Completes the members' first responses with their lag, their use of space, and the leader's view. Used once, by one thread. */
 final class Survey {
 
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-
     /** @param inSync what a leader knows of the other servers, by ID; it covers servers that are out of reach from here */
     private record Details(Space usage, Map<Long, Boolean> inSync) {
         static final Details NONE = new Details(Space.NONE, Map.of());
@@ -35,14 +31,15 @@ final class Survey {
     private final Ensemble ensemble;
     private final Probe probe;
 
-    Survey(Members members) throws IOException {
+    Survey(Members members, Probe probe) {
         this.members = members.list();
         this.ensemble = members.ensemble();
-        this.probe = members.settings().probe();
+        this.probe = probe;
     }
 
     List<ServerRow> rows() throws InterruptedException {
-        List<Details> details = Parallel.map(members, LIMIT, this::details, (member, failure) -> Details.NONE);
+        List<Details> details = Parallel.map(
+                members, probe.timeout().multipliedBy(3), this::details, (member, failure) -> Details.NONE);
         List<Member> leaders = members.stream().filter(Survey::isLeader).toList();
         Member leader = leaders.size() == 1 ? leaders.get(0) : null;
         Map<Long, Boolean> view =
@@ -161,7 +158,7 @@ final class Survey {
     }
 
     private static boolean isRefused(Status status) {
-        return status != null && status.failedWith(ConnectException.class);
+        return status != null && status.outcome() == Outcome.REFUSED;
     }
 
     private static boolean isLeader(Member member) {

@@ -8,9 +8,10 @@ import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.remote.Lag;
 import io.paddock.server.remote.Member;
+import io.paddock.server.remote.MemberComparison;
+import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.PolicyComparison;
 import io.paddock.server.remote.Status;
-import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +35,11 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     /** The ensemble is null for a standalone server, or if the membership is unknown. */
     static Verdict of(List<ServerRow> rows, Ensemble ensemble) {
         List<String> problems = new ArrayList<>();
-        rows.forEach(row -> addProblems(row, ensemble, problems));
+        List<Member> members = rows.stream().map(ServerRow::member).toList();
+        MemberComparison.duplicateIds(members)
+                .forEach(problem -> problems.add(problem + " " + MemberComparison.DUPLICATE_ID_REMEDY));
+        problems.addAll(MemberComparison.disagreements(members));
+        rows.forEach(row -> addProblems(row, subject(row.member(), members), ensemble, problems));
         problems.addAll(
                 PolicyComparison.problems(rows.stream().map(ServerRow::member).toList()));
         List<ServerRow> active = select(rows, row -> row.role().isActive());
@@ -136,7 +141,9 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         }
         Set<Long> inSync = ids(
                 rows,
-                row -> row.role().isActive() && ensemble.isVoter(row.member().id()));
+                row -> row.role().isActive()
+                        && row.role() != Role.OBSERVER
+                        && ensemble.isVoter(row.member().id()));
         List<ServerRow> unseen = select(
                 rows,
                 row -> row.role().isUncertain() && ensemble.isVoter(row.member().id()));
@@ -168,14 +175,23 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
                 rows,
                 row -> !ensemble.isQuorum(
                         id -> inSync.contains(id) && id != row.member().id()));
-        return needed.size() == inSync.size()
+        return ids(needed, row -> true).equals(inSync)
                 ? "No further voter may fail."
                 : "The quorum depends on " + names(needed) + ".";
     }
 
-    private static void addProblems(ServerRow row, Ensemble ensemble, List<String> problems) {
+    /** Returns the server's name at the start of a sentence. */
+    private static String subject(Member member, List<Member> all) {
+        if (member.id() == Member.UNKNOWN_ID) {
+            return member.name();
+        }
+        boolean isShared =
+                all.stream().filter(other -> other.id() == member.id()).count() > 1;
+        return "Server " + member.id() + (isShared && member.status() != null ? " at " + member.location() : "");
+    }
+
+    private static void addProblems(ServerRow row, String name, Ensemble ensemble, List<String> problems) {
         Member member = row.member();
-        String name = member.id() == Member.UNKNOWN_ID ? member.name() : "Server " + member.id();
         String availability = availability(row);
         if (availability != null) {
             problems.add(name + availability);
@@ -191,6 +207,9 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         if (row.isStuck()) {
             problems.add(name + " has not caught up with the leader within " + Lag.CATCH_UP.toMillis()
                     + " ms. See docs/runbooks/slow-writes.md.");
+        }
+        if (row.lacksUsage()) {
+            problems.add(name + " did not report its free space, so writes may be failing. Run the command again.");
         }
         row.usage().resources().stream()
                 .filter(Resource::isLow)
@@ -214,20 +233,23 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
             case STARTING -> " is starting. " + row.progress() + ".";
             case DOWN -> " is down." + (failure.isEmpty() ? " It is not in sync with the leader." : failure);
             case UNREACHABLE -> " does not respond." + failure;
-            case UNKNOWN -> " was not asked, because its client port is unknown. Add its address to --server.";
+            case UNKNOWN ->
+                !member.remarks().isEmpty()
+                        ? " was not found at its address."
+                        : " was not asked, because its client port is unknown. Add its address to --server.";
         };
     }
 
     private static String failure(ServerRow row) {
         Status status = row.member().status();
         String problem = status.problem() + (status.problem().endsWith(".") ? "" : ".");
-        boolean isElsewhere = row.role().isActive() && status.failedWith(ConnectException.class);
+        boolean isElsewhere = row.role().isActive() && status.outcome() == Outcome.REFUSED;
         return status.server() == null
                 ? problem
                 : problem + " "
                         + (isElsewhere
                                 ? "Add the address that its clients use to --server, or open the firewall."
-                                : status.remedy());
+                                : status.outcome().remedy());
     }
 
     private static String reason(Member member) {

@@ -11,13 +11,14 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.Member;
+import io.paddock.server.remote.MemberComparison;
 import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.PolicyComparison;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -59,6 +60,9 @@ public final class EnsembleDoctor {
                 .filter(Member::isServing)
                 .forEach(member -> serving.add(RunningServer.query(member, probe, report)));
         reportMissing(found);
+        for (String problem : MemberComparison.duplicateIds(found.list())) {
+            report.blocker(Check.CONFIG_MISMATCH, "myid", problem, MemberComparison.DUPLICATE_ID_REMEDY);
+        }
         if (serving.isEmpty()) {
             report.skip(
                     Check.AVAILABILITY,
@@ -66,7 +70,7 @@ public final class EnsembleDoctor {
                     "No server is serving, so nothing else was checked.",
                     found.list().stream().anyMatch(Member::isRunning)
                             ? "Follow docs/runbooks/no-quorum.md, then run zkDoctor.sh again."
-                            : "Check the connect string. For TLS, pass the shell's settings with -client-configuration or CLIENT_JVMFLAGS.");
+                            : "Apply the remedy for each server, then run zkDoctor.sh again.");
             return;
         }
         Set<Server> lagging = LagCheck.run(serving, probe, report);
@@ -116,6 +120,7 @@ public final class EnsembleDoctor {
     private void reportMissing(Members found) {
         for (Member member : found.list()) {
             Status status = member.status();
+            member.remarks().forEach(remark -> report.skip(Check.AVAILABILITY, member.name(), remark, NAME_ALL));
             if (status == null || status.isServing()) {
                 continue;
             }
@@ -126,7 +131,7 @@ public final class EnsembleDoctor {
             // A guessed port may be wrong, and an address of the ensemble's own network may be out of reach from here.
             Peer peer = found.ensemble().peer(member.id());
             boolean isConfigured = (probe.tls() != null ? peer.secureClient() : peer.client()) != null;
-            if (member.isRunning() || (isConfigured && status.failedWith(ConnectException.class))) {
+            if (member.isRunning() || (isConfigured && status.outcome() == Outcome.REFUSED)) {
                 reportDown(status, Severity.WARNING);
             } else {
                 report.skip(Check.AVAILABILITY, status.server(), status.problem(), NAME_ALL);
@@ -146,7 +151,7 @@ public final class EnsembleDoctor {
 
     private void reportDown(Status status, Severity severity) {
         String remedy = !status.isRunningButNotServing()
-                ? status.remedy()
+                ? status.outcome().remedy()
                 : serving.stream().anyMatch(server -> server.status().mode().hasQuorum())
                         ? "The others have a quorum. Read this server's log, and check that it reaches their quorum and election ports."
                         : "If the server does not serve soon, follow docs/runbooks/no-quorum.md.";

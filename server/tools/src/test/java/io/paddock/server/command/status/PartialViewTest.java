@@ -10,6 +10,7 @@ import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -41,8 +42,9 @@ class PartialViewTest {
             members.add(member(members.size() + 1, response));
         }
 
-        List<ServerRow> rows =
-                new Survey(new Members(members, THREE, ClientSettings.read(null, new Properties(), ""))).rows();
+        List<ServerRow> rows = new Survey(
+                        new Members(members, THREE, ClientSettings.read(null, new Properties(), "")), new Probe(null))
+                .rows();
         Verdict verdict = Verdict.of(rows, THREE);
 
         assertThat(rows).extracting(row -> row.role().name()).containsExactly(roles.split(" ", -1));

@@ -16,6 +16,7 @@ import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.server.remote.ClientSettings;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,6 +160,43 @@ class ClientPortCommandsTest {
 
         assertThat(paddock(SUPER, "drain")).startsWith("1 ").contains("enforce.auth.schemes");
         assertThat(paddock(SUPER, "drain", certificate("app"))).startsWith("0 ");
+    }
+
+    @Test
+    void statusDoesNotBlameTlsForAFullConnectionLimit() throws Exception {
+        start(tls(), "maxClientCnxns=1");
+        try (RawClient holder = RawClient.session(port)) {
+            assertThat(holder.session().id()).isNotZero();
+            assertThat(paddock("", "status", "--server=127.0.0.1:" + port))
+                    .contains("maxClientCnxns")
+                    .doesNotContain("TLS");
+        }
+        start(tls(), "maxClientCnxns=1");
+        String settings = certificate("app");
+        try (Client holder = ClientSettings.read(folder.resolve("app").toString(), new Properties(), "")
+                .builder("127.0.0.1:" + securePort, ignored -> {})
+                .open()) {
+            holder.blocking().awaitConnected(Duration.ofSeconds(60));
+            assertThat(paddock("", "status", "--server=127.0.0.1:" + securePort, settings))
+                    .contains("maxClientCnxns")
+                    .doesNotContain("TLS", "certificate");
+        }
+    }
+
+    @Test
+    void statusNamesAWrongTlsSetting() throws Exception {
+        start(tls());
+        String secure = "--server=127.0.0.1:" + securePort;
+        String settings = certificate("app");
+        assertThat(paddock("", "status", secure)).contains("requires TLS");
+        assertThat(paddock("", "status", "--server=127.0.0.1:" + port, settings))
+                .contains("responds in plaintext");
+
+        Path file = folder.resolve("app");
+        Files.writeString(file, Files.readString(file).replaceAll(".*keyStore.*", ""));
+        assertThat(paddock("", "status", secure, settings))
+                .contains("Check the TLS settings")
+                .doesNotContain("maxClientCnxns");
     }
 
     @Test

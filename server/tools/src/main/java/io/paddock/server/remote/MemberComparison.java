@@ -1,0 +1,76 @@
+package io.paddock.server.remote;
+
+import io.paddock.server.admin.status.PeerReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Finds contradictions between servers that each look healthy. */
+public final class MemberComparison {
+
+    public static final String DUPLICATE_ID_REMEDY =
+            "Each server needs the number of its own server.N line in myid. Also check that the addresses belong to one ensemble.";
+
+    private MemberComparison() {}
+
+    /** Returns a sentence for each ID that several running servers have. */
+    public static List<String> duplicateIds(List<Member> members) {
+        List<String> problems = new ArrayList<>();
+        group(members, member -> member.isRunning() && member.id() != Member.UNKNOWN_ID ? member.id() : null)
+                .forEach((id, same) -> {
+                    if (same.stream().anyMatch(same.get(0)::isOtherProcessThan)) {
+                        problems.add("Several servers have the ID " + id + ": " + join(same, Member::location) + ".");
+                    }
+                });
+        return problems;
+    }
+
+    /** Compares the voters and the leader of the servers that have a quorum. */
+    public static List<String> disagreements(List<Member> members) {
+        List<String> problems = new ArrayList<>();
+        String voters = differences(
+                members,
+                peer -> peer.members() == null
+                        ? null
+                        : new TreeSet<>(peer.members().voters()));
+        if (voters != null) {
+            problems.add(
+                    "The servers list different voters: " + voters
+                            + ". Only the leader's list counts. If you are changing the server.N lines, finish the rolling restart, the leader last.");
+        }
+        String leaders = differences(
+                members,
+                peer -> peer.view() == null ? null : "leader " + peer.view().leader());
+        if (leaders != null) {
+            problems.add("The servers name different leaders: " + leaders
+                    + ". Unless an election has just ended, they do not share their data.");
+        }
+        return problems;
+    }
+
+    /** Returns null if all servers that report the value agree. */
+    private static String differences(List<Member> members, Function<PeerReport, Object> value) {
+        Map<Object, List<Member>> groups =
+                group(members, member -> member.report().hasLeader() ? value.apply(member.peer()) : null);
+        return groups.size() < 2
+                ? null
+                : groups.entrySet().stream()
+                        .map(group -> group.getKey() + " on " + join(group.getValue(), Member::name))
+                        .collect(Collectors.joining("; "));
+    }
+
+    /** Leaves out the members whose key is null. */
+    private static <K> Map<K, List<Member>> group(List<Member> members, Function<Member, K> key) {
+        return members.stream()
+                .filter(member -> key.apply(member) != null)
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static String join(List<Member> members, Function<Member, String> name) {
+        return members.stream().map(name).collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,75 @@
+package io.paddock.server.remote;
+
+import io.paddock.common.ConnectFailure;
+import io.paddock.common.tls.TlsProblem;
+import io.paddock.common.tls.TlsRequired;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+
+/** How a query of a client port has ended, and what helps then. */
+public enum Outcome {
+    RESPONDED(""),
+    OTHER_PROGRAM("Check that this is the server's client port."),
+    UNKNOWN_HOST("Correct the name, or pass an address that this machine can resolve with --server."),
+    NO_ROUTE("Check that its host is up, and check the network and the firewall."),
+    REFUSED("Start the server if it is stopped. Otherwise check the port, its clientPortAddress and the firewall."),
+    /** The time ran out, and no connection is known to have been established. */
+    TIMED_OUT("Check that its host is up, and check DNS, the network and the firewall."),
+    /** The time ran out after the host had accepted the connection. A kernel does that even for a process that is busy. */
+    SILENT("The port is open, so the server may be overloaded or frozen. Check its host and its log."
+            + " A secureClientPort of ZooKeeper is also silent without --client-configuration."),
+    CLOSED("Search the server's log for \"Too many connections\", and check maxClientCnxns and maxCnxns."
+            + " Behind a proxy, check that the server is running."),
+    TLS_REQUIRED("Pass zookeeper.client.secure=true and the zookeeper.ssl.* stores with --client-configuration."),
+    PLAINTEXT_PORT("Name the server's secureClientPort, or set zookeeper.client.secure=false."
+            + " With client.portUnification, check the client certificate."),
+    TLS_FAILED("Check the TLS settings of --client-configuration. The server's log says more."),
+    FAILED("Check the address and the server's log.");
+
+    private final String remedy;
+
+    Outcome(String remedy) {
+        this.remedy = remedy;
+    }
+
+    public String remedy() {
+        return remedy;
+    }
+
+    public boolean isAboutTls() {
+        return this == TLS_REQUIRED || this == PLAINTEXT_PORT || this == TLS_FAILED;
+    }
+
+    static Outcome of(IOException failure) {
+        if (has(failure, TlsRequired.class)) {
+            return TLS_REQUIRED;
+        } else if (has(failure, TlsProblem.class)) {
+            return TLS_FAILED;
+        } else if (has(failure, UnknownHostException.class)) {
+            return UNKNOWN_HOST;
+        } else if (has(failure, ConnectException.class)) {
+            return REFUSED;
+        } else if (has(failure, TimeoutException.class)) {
+            return TIMED_OUT;
+        } else if (failure instanceof ConnectFailure) {
+            return has(failure, SocketTimeoutException.class) ? TIMED_OUT : NO_ROUTE;
+        } else if (has(failure, SocketTimeoutException.class)) {
+            return SILENT;
+        } else if (has(failure, SocketException.class) || has(failure, EOFException.class)) {
+            return CLOSED;
+        }
+        return has(failure, SSLException.class) ? TLS_FAILED : FAILED;
+    }
+
+    private static boolean has(Throwable failure, Class<? extends Throwable> kind) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(kind::isInstance);
+    }
+}

@@ -1,0 +1,174 @@
+package io.paddock.server.command.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.command.Run;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The whole command against servers that are slow, or contradict each other. */
+class StatusCommandTest {
+
+    private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
+
+    private final FakeServer first = new FakeServer();
+    private final FakeServer second = new FakeServer();
+    private final FakeServer third = new FakeServer();
+    private final FakeServer extra = new FakeServer();
+
+    StatusCommandTest() throws IOException {
+        first.plays("leader", 1, member(1, 3));
+        second.plays("follower", 1, member(2, 3));
+        third.plays("follower", 1, member(3, 3));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        for (FakeServer server : List.of(first, second, third, extra)) {
+            server.close();
+        }
+    }
+
+    @Test
+    void twoProcessesWithOneIdAreBothShownAndCountAsOneVoter() throws Exception {
+        second.responds("peer", member(2, 3) + instance("a"));
+        extra.plays("follower", 1, member(2, 3) + instance("b"));
+
+        assertThat(status(second, extra))
+                .contains(
+                        "2   " + second.address(),
+                        "2   " + extra.address(),
+                        "DEGRADED: 3 of 3 voters",
+                        "Several servers have the ID 2: " + second.address() + " and " + extra.address());
+        assertThat(Run.of("doctor", "--skip-znodes", "-s", second.address() + "," + extra.address())
+                        .out())
+                .contains("Several servers have the ID 2");
+    }
+
+    @Test
+    void twoAddressesOfOneProcessAreOneServer() throws Exception {
+        second.responds("peer", member(2, 3) + instance("a"));
+        extra.plays("follower", 1, member(2, 3) + instance("a"));
+
+        assertThat(status(second, extra)).contains("HEALTHY").doesNotContain(extra.address());
+    }
+
+    @Test
+    void anAddressThatMayBeASecondServerIsNamed() throws Exception {
+        extra.plays("follower", 1, member(2, 3));
+        assertThat(status(second, extra))
+                .contains("HEALTHY", extra.address() + " counts as another address of server 2");
+
+        extra.responds("srvr", NOT_SERVING + "It is electing\n");
+        assertThat(status(second, extra))
+                .contains("Several servers have the ID 2", "Server 2 at " + extra.address() + " is running but not");
+    }
+
+    @Test
+    void aWrongIdIsFoundFromOneAddress() throws Exception {
+        third.responds("peer", member(1, 3));
+
+        assertThat(status(first))
+                .contains("DEGRADED", third.address() + " of server 3 leads to a server with the ID 1")
+                .doesNotContain("port is unknown");
+    }
+
+    @Test
+    void theLeadersListCountsWhileTheVotersDiffer() throws Exception {
+        first.responds("peer", member(1, 1));
+
+        for (FakeServer named : List.of(first, second)) {
+            assertThat(status(named))
+                    .contains("DEGRADED: 1 of 1 voter", "[1] on server 1; [1, 2, 3] on server 2 and server 3");
+        }
+    }
+
+    @Test
+    void aVoterThatRunsAsAnObserverIsNotCounted() throws Exception {
+        third.plays("observer", 1, member(3, 2));
+
+        assertThat(status(third)).contains("DEGRADED: 2 of 3 voters are in sync. No further voter may fail.");
+    }
+
+    @Test
+    void aFollowerOfAnotherLeaderIsNotHealthy() throws Exception {
+        second.responds("peer", "Leader: 1\n" + member(2, 3));
+        third.responds("peer", "Leader: 7\n" + member(3, 3));
+
+        assertThat(status(first)).contains("DEGRADED", "leader 1 on server 2; leader 7 on server 3");
+    }
+
+    @Test
+    void aSlowServerIsAskedAgainBeforeAnOutageIsReported() throws Exception {
+        first.ignoresOnce("srvr");
+
+        assertThat(status(first)).contains("HEALTHY");
+    }
+
+    @Test
+    void anExplicitTimeoutIsFinalAndAppliesToEveryCommand() throws Exception {
+        for (String command : List.of("srvr", "peer")) {
+            first.ignoresOnce(command);
+            assertThat(Run.of("status", "-s", first.address(), "--timeout", 1).out())
+                    .contains("CRITICAL")
+                    .containsPattern("within (1000 ms|[23] s)");
+        }
+    }
+
+    @Test
+    void aServerThatFailsToReportItsSpaceIsNotHealthy() throws Exception {
+        second.responds("peer", member(2, 3) + "Release: 1.1.0\n");
+        assertThat(status(first)).contains("DEGRADED", "Server 2 did not report its free space");
+
+        second.responds("used", "Heap after GC: 20.0 MB of 100 MB (20%)\n");
+        assertThat(status(first)).contains("HEALTHY");
+    }
+
+    @Test
+    void theAdviceOfAnEarlierReleaseToDeleteDataIsNotRepeated() throws Exception {
+        third.responds(
+                "srvr",
+                NOT_SERVING
+                        + "It cannot vote (zkServer-initialize.sh --force --myid=3 would let it vote, if there is nothing to lose); it waits\n");
+
+        assertThat(status(first)).contains("It cannot vote; it waits.").doesNotContain("--force");
+    }
+
+    @Test
+    void anotherProgramIsNoTlsProblem() throws Exception {
+        extra.responds("srvr", "HTTP/1.1 400 Bad Request\r\n");
+
+        assertThat(status(extra))
+                .contains("not that of a Paddock or ZooKeeper server")
+                .doesNotContain("TLS");
+    }
+
+    /** The servers after the voters are observers. */
+    private String member(int id, int voters) {
+        StringBuilder text = new StringBuilder("Id: " + id + "\n");
+        List<FakeServer> servers = List.of(first, second, third);
+        for (int i = 1; i <= servers.size(); i++) {
+            text.append("Membership: server.%d=127.0.0.1:%d:%d:%s;%s\n"
+                    .formatted(
+                            i,
+                            i,
+                            10 + i,
+                            i > voters ? "observer" : "participant",
+                            servers.get(i - 1).address()));
+        }
+        return text.toString();
+    }
+
+    private static String instance(String name) {
+        return "Admin requests: instance " + name + ", TLS port 0\n";
+    }
+
+    private static String status(FakeServer... named) throws InterruptedException {
+        return Run.of("status", "-s", Stream.of(named).map(FakeServer::address).collect(Collectors.joining(",")))
+                .out();
+    }
+}
