@@ -9,6 +9,7 @@ import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.MemberRules;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaDriver;
@@ -168,7 +169,7 @@ final class SimProcess implements PeerWorld {
         history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();
         Configuration members = world.membersChange()
-                ? Configuration.changeable(ensemble, peer.proposed(), 1)
+                ? Configuration.changeable(ensemble, peer.proposed(), new MemberRules(1, false))
                 : Configuration.fixed(ensemble);
         PrepareOptions standard = PrepareOptions.DEFAULT;
         PrepareOptions prepare = new PrepareOptions(

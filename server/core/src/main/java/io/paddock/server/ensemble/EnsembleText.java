@@ -4,7 +4,6 @@ import io.paddock.common.wire.MalformedRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -128,64 +127,11 @@ public final class EnsembleText {
 
     /** Reads what stands behind {@code server.N=}. */
     public static Peer peer(long sid, String value) {
-        String[] parts = value.split(";", -1);
-        if (parts.length > 3) {
-            throw malformed(value);
+        try {
+            return PeerLine.parse(sid, value);
+        } catch (InvalidMembers e) {
+            throw malformed(value + ": " + e.withExpected());
         }
-        List<Peer.Address> addresses = new ArrayList<>();
-        Boolean voter = null;
-        for (String part : parts[0].split("\\|", -1)) {
-            List<String> fields = fields(part);
-            if (fields.size() < 3 || fields.size() > 4) {
-                throw malformed(value);
-            }
-            addresses.add(new Peer.Address(fields.get(0), port(fields.get(1), value), port(fields.get(2), value)));
-            Boolean votes = fields.size() == 3 ? voter : (Boolean) votes(fields.get(3), value);
-            if (voter != null && !voter.equals(votes)) {
-                throw new MalformedRecord("the addresses of server " + sid + " have different roles: " + value);
-            }
-            voter = votes;
-        }
-        boolean tlsOnly = parts.length == 3 && parts[1].isBlank();
-        return new Peer(
-                sid,
-                addresses,
-                voter == null || voter,
-                parts.length == 1 || tlsOnly ? null : client(parts[1], value),
-                parts.length < 3 ? null : client(parts[2], value));
-    }
-
-    private static boolean votes(String role, String value) {
-        return switch (role.strip().toLowerCase(Locale.ROOT)) {
-            case "participant" -> true;
-            case "observer" -> false;
-            default -> throw malformed(value);
-        };
-    }
-
-    private static Peer.ClientAddress client(String text, String value) {
-        List<String> fields = fields(text);
-        return switch (fields.size()) {
-            case 1 -> new Peer.ClientAddress("0.0.0.0", port(fields.get(0), value));
-            case 2 -> new Peer.ClientAddress(fields.get(0), port(fields.get(1), value));
-            default -> throw malformed(value);
-        };
-    }
-
-    /** Splits at colons, except within the brackets of an IPv6 address. */
-    private static List<String> fields(String text) {
-        List<String> fields = new ArrayList<>();
-        String rest = text;
-        if (text.startsWith("[")) {
-            int end = text.indexOf("]:");
-            if (end < 0) {
-                throw malformed(text);
-            }
-            fields.add(text.substring(1, end));
-            rest = text.substring(end + 2);
-        }
-        fields.addAll(List.of(rest.split(":", -1)));
-        return fields;
     }
 
     private static String bracketed(String host) {
@@ -194,14 +140,6 @@ public final class EnsembleText {
 
     private static String behindDot(String key) {
         return key.substring(key.lastIndexOf('.') + 1);
-    }
-
-    private static int port(String text, String value) {
-        long port = number(text.strip(), value);
-        if (port < 0 || port > 65_535) {
-            throw malformed(value);
-        }
-        return (int) port;
     }
 
     private static long number(String text, String line) {

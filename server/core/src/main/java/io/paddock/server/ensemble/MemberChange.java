@@ -2,12 +2,15 @@ package io.paddock.server.ensemble;
 
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.wire.MalformedRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Computes the membership that results from a reconfig request (client protocol, section 3.8, reconfig). */
 public final class MemberChange {
@@ -15,33 +18,73 @@ public final class MemberChange {
     /** Hosts that mean another machine on each machine. */
     private static final Pattern OWN_MACHINE = Pattern.compile("localhost|127\\..*|0\\.0\\.0\\.0|[0:]+1?");
 
+    private static final Pattern NOT_IN_HOST = Pattern.compile("[\\p{Z}\\p{C}\\\\\\[\\]]");
+
     private MemberChange() {}
 
     /**
      * The configuration that the request asks for: all of it, or what joins and leaves.
      *
      * @param version of the new one
-     * @param votersMin an ensemble with fewer voters is refused
      * @throws IllegalArgumentException if it asks for what cannot be; the message says for an operator what and why
      */
-    public static Ensemble apply(Ensemble ensemble, Reconfig request, long version, int votersMin) {
+    public static Ensemble apply(Ensemble ensemble, Reconfig request, long version, MemberRules rules) {
         Ensemble next;
         try {
             next = request.newMembers() != null ? whole(request.newMembers()) : changed(ensemble, request);
         } catch (MalformedRecord e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        if (next.voters().size() < votersMin) {
+        if (next.voters().size() < rules.votersMin()) {
             throw new IllegalArgumentException("only " + next.voters().size() + " of "
-                    + next.peers().size() + " servers would vote; the minimum is " + votersMin);
+                    + next.peers().size() + " servers would vote; the minimum is " + rules.votersMin());
         }
         requireOwnAddresses(next.peers());
-        for (Peer peer : next.peers()) {
-            if (!peer.equals(ensemble.peer(peer.sid()))) {
-                requireOwnClientAddress(peer, next.peers());
+        try {
+            for (Peer peer : next.peers()) {
+                // A faulty line that is already committed must not block other changes.
+                if (!peer.equals(ensemble.peer(peer.sid()))) {
+                    rules.checkLine(peer);
+                    requireUsableListeners(peer);
+                    requireOwnClientAddress(peer, next.peers());
+                }
+                if (!next.groups().isEmpty()) {
+                    MemberRules.checkGroups(peer, next.groups());
+                }
             }
+        } catch (InvalidMembers e) {
+            throw new IllegalArgumentException(e.withExpected(), e);
         }
         return next.withVersion(version);
+    }
+
+    /** Finds what the server could not read back from its file, or could not bind, as far as that shows without DNS. */
+    private static void requireUsableListeners(Peer peer) {
+        List<Listener> listeners = new ArrayList<>();
+        peer.addresses().forEach(at -> listeners.add(new Listener(at.host(), at.electionPort())));
+        Stream.of(peer.client(), peer.secureClient()).filter(Objects::nonNull).forEach(at -> {
+            Listener client = new Listener(at.host(), at.port());
+            if (listeners.stream().anyMatch(client::overlaps)) {
+                throw new IllegalArgumentException("server " + peer.sid() + " uses port " + at.port() + " twice");
+            }
+            listeners.add(client);
+        });
+        if (listeners.stream().anyMatch(at -> NOT_IN_HOST.matcher(at.host()).find())) {
+            throw new IllegalArgumentException("a host of server " + peer.sid()
+                    + " contains a space, a control character, a backslash or a bracket");
+        }
+    }
+
+    private record Listener(String host, int port) {
+        boolean overlaps(Listener other) {
+            return port == other.port
+                    && port != 0
+                    && (host.equalsIgnoreCase(other.host) || isOwnMachine() || other.isOwnMachine());
+        }
+
+        private boolean isOwnMachine() {
+            return host.isEmpty() || OWN_MACHINE.matcher(host).matches();
+        }
     }
 
     /** A list whose entries are separated by commas or line ends. */

@@ -12,7 +12,7 @@ class MemberChangeTest {
     private static final Ensemble TWO = EnsembleText.read("server.1=a:1:2;a:3\nserver.2=b:1:2;3");
 
     private static Ensemble with(String joining) {
-        return MemberChange.apply(TWO, new Reconfig(joining, null, null, -1), 7, 2);
+        return MemberChange.apply(TWO, new Reconfig(joining, null, null, -1), 7, new MemberRules(2, false));
     }
 
     @ParameterizedTest

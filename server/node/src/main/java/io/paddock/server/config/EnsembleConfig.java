@@ -3,9 +3,11 @@ package io.paddock.server.config;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.members.MemberFiles;
+import io.paddock.server.config.members.Members;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.MemberRules;
 import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.zab.peer.ObserverOptions;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import java.nio.file.Path;
  *
  * @param ensemble all members, this server among them
  * @param proposed others that were proposed when this server was last up; the same if there were none
- * @param votersMin the fewest voters that a change of the members may leave
+ * @param rules the rules that a change of the members must follow
  * @param files where members are remembered that change while the server runs; null if they do not, or there is no file
  * @param initLimit ticks for finding, joining and synchronizing with a leader
  * @param syncLimit ticks of silence between leader and learner
@@ -40,7 +42,7 @@ import java.nio.file.Path;
 public record EnsembleConfig(
         Ensemble ensemble,
         Ensemble proposed,
-        int votersMin,
+        MemberRules rules,
         MemberFiles files,
         int initLimit,
         int syncLimit,
@@ -75,7 +77,7 @@ public record EnsembleConfig(
                 files != null && settings.isSet(Keys.DYNAMIC_CONFIG_FILE)
                         ? proposed(settings, files, ensemble)
                         : ensemble,
-                settings.flag(Keys.STANDALONE_ENABLED) ? 2 : 1,
+                Members.rules(settings),
                 files,
                 limit(settings, Keys.INIT_LIMIT, 10),
                 limit(settings, Keys.SYNC_LIMIT, 5),

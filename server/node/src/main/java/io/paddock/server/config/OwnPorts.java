@@ -2,12 +2,17 @@ package io.paddock.server.config;
 
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.members.MemberLine;
+import io.paddock.server.config.members.Members;
+import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.ensemble.PeerLine;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -23,30 +28,61 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
     static OwnPorts read(Settings settings, List<MemberLine> lines, long serverId) {
         MemberLine own = lines.size() == 1 && !settings.isSet(Keys.CLIENT_PORT) ? lines.get(0) : null;
         for (MemberLine line : lines) {
-            if (line.id() == serverId) {
+            if (line.peer().sid() == serverId) {
                 own = line;
             }
         }
         if (own == null) {
             return new OwnPorts(null, null, null);
         }
-        return new OwnPorts(
-                own.at(),
-                address(settings, own, own.client(), "client address", ListenConfig::clientAddress),
-                address(settings, own, own.secureClient(), "secure client address", ListenConfig::secureAddress));
+        Peer peer = own.peer();
+        InetSocketAddress plain = address(settings, own, peer.client(), "client address", ListenConfig::clientAddress);
+        InetSocketAddress secure =
+                address(settings, own, peer.secureClient(), "secure client address", ListenConfig::secureAddress);
+        if (Members.isCommitted(settings)) {
+            secure = unlessTaken(settings, own, secure, null);
+            plain = unlessTaken(settings, own, plain, secure);
+        }
+        return new OwnPorts(own.at(), plain, secure);
+    }
+
+    /**
+     * Returns null for a client address that the line also uses for elections or for TLS. The server then still starts and votes, so that a reconfig can
+     * correct the committed line.
+     */
+    private static InetSocketAddress unlessTaken(
+            Settings settings, MemberLine own, InetSocketAddress client, InetSocketAddress secure) {
+        if (client == null || client.getPort() == 0) {
+            return client;
+        }
+        BiPredicate<String, Integer> takes =
+                (host, port) -> port == client.getPort() && PortConflicts.overlap(client.getHostString(), host);
+        boolean listensOnAll = settings.flag(Keys.QUORUM_LISTEN_ON_ALL);
+        boolean isTaken = (secure != null && takes.test(secure.getHostString(), secure.getPort()))
+                || own.peer().addresses().stream()
+                        .anyMatch(at ->
+                                takes.test(listensOnAll ? PeerLine.ALL_INTERFACES : at.host(), at.electionPort()));
+        if (isTaken) {
+            settings.report(
+                    Severity.ERROR,
+                    own.at(),
+                    "This line uses port " + client.getPort() + " twice, so the server starts without that client port",
+                    "a reconfig that sets another client port");
+        }
+        return isTaken ? null : client;
     }
 
     private static InetSocketAddress address(
             Settings settings,
             MemberLine own,
-            MemberLine.HostPort client,
+            Peer.ClientAddress client,
             String what,
             Function<Settings, InetSocketAddress> inFile) {
         if (client == null) {
             return null;
         }
         try {
-            InetSocketAddress inLine = client.host() == null
+            InetSocketAddress inLine = client.host().equals(PeerLine.ALL_INTERFACES)
                     ? new InetSocketAddress(client.port())
                     : new InetSocketAddress(InetAddress.getByName(client.host()), client.port());
             return agreed(settings, own, inLine, what, inFile.apply(settings));
@@ -72,7 +108,7 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
         }
         settings.refuse(
                 own.at(),
-                what + " for this server (id = " + own.id() + ") in static config file is " + shown(inFile)
+                what + " for this server (id = " + own.peer().sid() + ") in static config file is " + shown(inFile)
                         + " is different from " + what + " found in dynamic file: " + shown(inLine),
                 "the same address in both, or in one of them");
         return null;

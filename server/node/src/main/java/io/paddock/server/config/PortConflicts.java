@@ -156,7 +156,7 @@ final class PortConflicts {
     }
 
     /** Called only for equal ports, so a correct configuration costs no DNS lookup. */
-    private static boolean overlap(String firstHost, String secondHost) {
+    static boolean overlap(String firstHost, String secondHost) {
         try {
             InetAddress first = InetAddress.getByName(firstHost);
             if (first.isAnyLocalAddress() || firstHost.equals(secondHost)) {

@@ -42,7 +42,7 @@ record EnsembleChanges(Leading leading, ReplicaListener listener) implements Mem
 
     private Ensemble next(Configuration members, Reconfig request, long zxid) {
         try {
-            return MemberChange.apply(members.current(), request, zxid, members.votersMin());
+            return MemberChange.apply(members.current(), request, zxid, members.rules());
         } catch (IllegalArgumentException e) {
             throw refusal(ErrorCode.BAD_ARGUMENTS, e.getMessage());
         }

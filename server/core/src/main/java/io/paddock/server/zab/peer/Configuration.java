@@ -4,6 +4,7 @@ import io.paddock.common.OpCode;
 import io.paddock.server.ensemble.BothEnsembles;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.MemberRules;
 import io.paddock.server.ensemble.Quorums;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.zab.wire.Proposal;
@@ -20,10 +21,8 @@ import java.nio.charset.StandardCharsets;
  */
 public final class Configuration {
 
-    private static final int NEVER_CHANGES = 0;
-
-    /** The fewest voters that a change may leave; {@link #NEVER_CHANGES} where there are no changes. */
-    private final int votersMin;
+    /** Null if the members do not change. */
+    private final MemberRules rules;
 
     private Ensemble current;
     private Ensemble lastSeen;
@@ -39,8 +38,8 @@ public final class Configuration {
     /** Grows with each change of members or of their numbers. */
     private int revision;
 
-    private Configuration(int votersMin, Ensemble current, Ensemble lastSeen) {
-        this.votersMin = votersMin;
+    private Configuration(MemberRules rules, Ensemble current, Ensemble lastSeen) {
+        this.rules = rules;
         this.current = current;
         this.lastSeen = lastSeen;
         this.named = current;
@@ -49,18 +48,17 @@ public final class Configuration {
 
     /** Members that do not change while the servers run. */
     public static Configuration fixed(Ensemble members) {
-        return new Configuration(NEVER_CHANGES, members, members);
+        return new Configuration(null, members, members);
     }
 
     /**
      * Members that may change while the servers run.
      *
      * @param proposed what was proposed when this peer was last up; the same if there was nothing
-     * @param votersMin the fewest voters that a change may leave; 1 or more
      */
-    public static Configuration changeable(Ensemble current, Ensemble proposed, int votersMin) {
+    public static Configuration changeable(Ensemble current, Ensemble proposed, MemberRules rules) {
         Ensemble lastSeen = proposed.version() > current.version() ? proposed : current;
-        return new Configuration(votersMin, current, lastSeen);
+        return new Configuration(rules, current, lastSeen);
     }
 
     private void derive() {
@@ -73,12 +71,12 @@ public final class Configuration {
 
     /** Whether members may change while the servers run. */
     public boolean changeable() {
-        return votersMin != NEVER_CHANGES;
+        return rules != null;
     }
 
-    /** The fewest voters that a change may leave. */
-    public int votersMin() {
-        return votersMin;
+    /** The rules that a change must follow. */
+    public MemberRules rules() {
+        return rules;
     }
 
     public Ensemble current() {

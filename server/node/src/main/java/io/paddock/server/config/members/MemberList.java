@@ -6,6 +6,8 @@ import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Group;
+import io.paddock.server.ensemble.InvalidMembers;
+import io.paddock.server.ensemble.MemberRules;
 import io.paddock.server.ensemble.Peer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +18,12 @@ import java.util.TreeMap;
 /** Makes an ensemble of the lines about members (operations, sections 4.1 to 4.4). */
 final class MemberList {
 
-    private static final String ANY_HOST = "0.0.0.0";
-
     private MemberList() {}
 
     /** @param entries {@code group} and {@code weight} lines among others */
     static Ensemble ensemble(Settings settings, List<MemberLine> lines, Collection<Setting> entries) {
         TreeMap<Long, Peer> peers = new TreeMap<>();
-        lines.forEach(line -> peers.put(line.id(), peer(line)));
+        lines.forEach(line -> peers.put(line.peer().sid(), line.peer()));
         TreeMap<Long, List<Long>> groups = new TreeMap<>();
         TreeMap<Long, Long> weights = new TreeMap<>();
         Setting hierarchical = null;
@@ -54,39 +54,30 @@ final class MemberList {
             TreeMap<Long, Peer> peers,
             TreeMap<Long, List<Long>> groups,
             TreeMap<Long, Long> weights) {
+        List<Group> list = new ArrayList<>();
+        groups.forEach((number, sids) -> list.add(new Group(number, sids)));
         boolean partitioned = true;
         for (Peer peer : peers.values()) {
-            long memberships = groups.values().stream()
-                    .filter(sids -> sids.contains(peer.sid()))
-                    .count();
-            if (memberships > 1) {
-                settings.refuse(at, "Server " + peer.sid() + "is in multiple groups", "each server in one group");
-                partitioned = false;
-            } else if (memberships == 0 && peer.voter()) {
-                settings.refuse(at, "Server " + peer.sid() + "is not in a group", "each participant in one group");
-                partitioned = false;
+            try {
+                MemberRules.checkGroups(peer, list);
+            } catch (InvalidMembers fault) {
+                if (peer.voter()) { // Quorums would be undefined, and no release commits such a list.
+                    settings.refuse(at, fault.getMessage(), fault.expected());
+                    partitioned = false;
+                } else {
+                    Members.reportBrokenRule(settings, at, fault);
+                }
             }
         }
         if (!partitioned) {
             return Ensemble.majority(0, peers.values());
         }
-        List<Group> list = new ArrayList<>();
-        groups.forEach((number, sids) -> list.add(new Group(number, sids)));
         try {
             return Ensemble.grouped(0, peers.values(), list, weights);
         } catch (IllegalArgumentException bad) {
             settings.refuse(at, bad.getMessage(), "weights of 0 or more");
             return Ensemble.majority(0, peers.values());
         }
-    }
-
-    private static Peer peer(MemberLine line) {
-        return new Peer(
-                line.id(), line.addresses(), !line.observer(), clients(line.client()), clients(line.secureClient()));
-    }
-
-    private static Peer.ClientAddress clients(MemberLine.HostPort at) {
-        return at == null ? null : new Peer.ClientAddress(at.host() == null ? ANY_HOST : at.host(), at.port());
     }
 
     private static long number(Setting entry) {

@@ -10,6 +10,10 @@ import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.InvalidMembers;
+import io.paddock.server.ensemble.MemberRules;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.ensemble.PeerLine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,19 +66,59 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
         return new Members(serverId, lines, ensemble);
     }
 
+    public static MemberRules rules(Settings settings) {
+        return new MemberRules(
+                settings.flag(Keys.STANDALONE_ENABLED) ? 2 : 1,
+                settings.flag(Keys.MULTI_ADDRESS) || settings.flag(Keys.MULTI_ADDRESS_PROPERTY));
+    }
+
+    /** Whether the list comes from a reconfig. A leader with other settings or of an earlier release may have accepted more than this server would. */
+    public static boolean isCommitted(Settings settings) {
+        return version(settings) != 0;
+    }
+
+    /** A committed list must start, because only a running ensemble can correct it. */
+    static void reportBrokenRule(Settings settings, Setting at, InvalidMembers fault) {
+        if (isCommitted(settings)) {
+            String text = ". The ensemble has committed this list, so this server starts; ZooKeeper would not";
+            settings.warn(at, fault.getMessage() + text, fault.expected());
+        } else {
+            settings.refuse(at, fault.getMessage(), fault.expected());
+        }
+    }
+
     private static List<MemberLine> lines(Settings settings, Collection<Setting> entries) {
-        boolean severalAddresses = settings.flag(Keys.MULTI_ADDRESS) || settings.flag(Keys.MULTI_ADDRESS_PROPERTY);
+        MemberRules rules = rules(settings);
         List<MemberLine> lines = new ArrayList<>();
         for (Setting entry : entries) {
-            if (entry.key().startsWith(Keys.SERVER)) {
-                try {
-                    lines.add(MemberLine.parse(entry, severalAddresses));
-                } catch (MemberLine.BadLine bad) {
-                    settings.refuse(entry, bad.getMessage(), bad.expected());
+            Peer peer = entry.key().startsWith(Keys.SERVER) ? parse(settings, entry) : null;
+            if (peer == null) {
+                continue;
+            }
+            try {
+                rules.checkLine(peer);
+            } catch (InvalidMembers fault) {
+                reportBrokenRule(settings, entry, fault);
+                if (!isCommitted(settings)) {
+                    continue;
                 }
             }
+            lines.add(MemberLine.of(entry, peer));
         }
         return lines;
+    }
+
+    /** Returns null after it has reported a syntax error. */
+    private static Peer parse(Settings settings, Setting line) {
+        String id = line.key().substring(Keys.SERVER.length());
+        try {
+            return PeerLine.parse(Long.parseLong(id), line.value());
+        } catch (NumberFormatException notANumber) {
+            settings.refuse(line, "For input string: \"" + id + "\"", "a numeric server ID after " + Keys.SERVER);
+        } catch (InvalidMembers fault) {
+            settings.refuse(line, fault.getMessage(), fault.expected());
+        }
+        return null;
     }
 
     /** The entries about members, from the dynamic file if there is one, else from the file itself. */
@@ -134,7 +178,7 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
 
     /** The table of operations, section 4.4. True if this server is a member of an ensemble. */
     private static boolean judge(Settings settings, List<MemberLine> lines) {
-        long observers = lines.stream().filter(MemberLine::observer).count();
+        long observers = lines.stream().filter(line -> !line.peer().voter()).count();
         long participants = lines.size() - observers;
         boolean standaloneAllowed = settings.flag(Keys.STANDALONE_ENABLED);
         Setting first = lines.isEmpty()
@@ -157,7 +201,7 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
             return true;
         } else if (participants == 1) {
             // Container images write such a line by default. Another host suggests that the other lines were forgotten.
-            if (lines.get(0).addresses().get(0).host().equals("localhost")) {
+            if (lines.get(0).peer().addresses().get(0).host().equals("localhost")) {
                 settings.report(Severity.INFO, first, "Only one server specified: running standalone", null);
             } else {
                 String text = "Invalid configuration, only one server specified (ignoring)";

@@ -85,7 +85,7 @@ final class MemberParts {
     private static Configuration members(ServerConfig config) {
         EnsembleConfig member = config.ensemble();
         return config.features().reconfig()
-                ? Configuration.changeable(member.ensemble(), member.proposed(), member.votersMin())
+                ? Configuration.changeable(member.ensemble(), member.proposed(), member.rules())
                 : Configuration.fixed(member.ensemble());
     }
 

@@ -6,6 +6,7 @@ import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.MemberRules;
 import io.paddock.server.zab.peer.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,13 +37,14 @@ class MembershipStoreTest {
                 dataDir=""" + directory);
         memory = new MembershipStore(read(file));
         Ensemble first = memory.current().withVersion(5);
-        memory.remember(Configuration.changeable(first, first, 1), false, logThread::add);
+        memory.remember(Configuration.changeable(first, first, new MemberRules(1, false)), false, logThread::add);
         next = memory.current().withVersion(7);
     }
 
     @Test
     void aServerThatServesLeavesTheFileOfProposedMembersToTheLogThread() throws IOException {
-        memory.remember(Configuration.changeable(memory.current(), next, 1), true, logThread::add);
+        memory.remember(
+                Configuration.changeable(memory.current(), next, new MemberRules(1, false)), true, logThread::add);
         assertThat(file.resolveSibling("zoo.cfg.dynamic.next")).doesNotExist();
 
         logThread.forEach(Runnable::run);
@@ -51,14 +53,16 @@ class MembershipStoreTest {
 
     @Test
     void aServerThatSynchronizesWritesProposedMembersAtOnce() throws IOException {
-        memory.remember(Configuration.changeable(memory.current(), next, 1), false, logThread::add);
+        memory.remember(
+                Configuration.changeable(memory.current(), next, new MemberRules(1, false)), false, logThread::add);
         assertThat(read(file).proposed()).isEqualTo(next);
     }
 
     @Test
     void aLateLogThreadDoesNotWriteAProposalAfterItsActivation() throws IOException {
-        memory.remember(Configuration.changeable(memory.current(), next, 1), true, logThread::add);
-        memory.remember(Configuration.changeable(next, next, 1), true, logThread::add);
+        memory.remember(
+                Configuration.changeable(memory.current(), next, new MemberRules(1, false)), true, logThread::add);
+        memory.remember(Configuration.changeable(next, next, new MemberRules(1, false)), true, logThread::add);
         logThread.forEach(Runnable::run);
 
         assertThat(file.resolveSibling("zoo.cfg.dynamic.next")).doesNotExist();
