@@ -87,6 +87,11 @@ public final class Recovery {
         }
         long loadedNanos = System.nanoTime();
         replayLog();
+        if (loadedSnapshot == null) {
+            // The next start must not need snapshot.trust.empty. The replayed tree is no choice for this snapshot,
+            // because a leader may still truncate the log.
+            writeEmptySnapshot();
+        }
         disk.forceDirectory(snapDirectory); // The last process may have been killed just after it renamed the snapshot.
         tree.restored();
         tree.mixedUpToZxid(digestCheck.mixedUpToZxid());
@@ -289,11 +294,15 @@ public final class Recovery {
             return state(-1, startNanos, System.nanoTime());
         }
         FsyncMark.remove(disk, logDirectory); // It describes a database that is gone.
-        try (TreeCapture capture = tree.capture()) {
-            new SnapshotWriter(disk, snapDirectory, options.snapshots()).write(capture);
-        }
+        writeEmptySnapshot();
         removeMarker();
         return state(0, startNanos, System.nanoTime());
+    }
+
+    private void writeEmptySnapshot() throws IOException {
+        try (TreeCapture capture = new Tree(options.hashSeed()).capture()) {
+            new SnapshotWriter(disk, snapDirectory, options.snapshots()).write(capture);
+        }
     }
 
     /** The original looks beside the logs; {@code zkServer-initialize.sh} leaves the marker beside the snapshots. */

@@ -378,24 +378,44 @@ class RecoveryTest {
     }
 
     @Test
+    void logsWithoutASnapshotNeedTrustOnlyOnce() throws IOException {
+        Server server = new Server(disk);
+        server.create();
+        server.log.close();
+        disk.delete(FILES.resolve("snapshot.0"));
+        disk.forceDirectory(FILES);
+        assertThatThrownBy(() -> recover(disk)).hasMessageContaining("snapshot.trust.empty");
+
+        RecoveredState trusted = new Recovery(disk, FILES, FILES, optionsThatTrustEmpty(true)).run();
+
+        RecoveredState again = recover(disk.durableCopy());
+        assertThat(again.lastZxid()).isEqualTo(1);
+        assertThat(again.tree().digest()).isEqualTo(trusted.tree().digest());
+    }
+
+    private static RecoveryOptions optionsThatTrustEmpty(boolean trusts) {
+        return new RecoveryOptions(
+                trusts,
+                true,
+                true,
+                true,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
+    }
+
+    @Test
     void logsBesideACopyOfASnapshotAreNotReadWithoutIt() throws IOException {
         Server server = new Server(disk);
         server.create();
         server.log.close();
         disk.rename(FILES.resolve("snapshot.0"), FILES.resolve("snapshot.0.bak"));
         for (boolean trustEmpty : new boolean[] {false, true}) {
-            RecoveryOptions options = new RecoveryOptions(
-                    trustEmpty,
-                    true,
-                    true,
-                    true,
-                    500,
-                    1 << 20,
-                    1 << 20,
-                    1,
-                    SnapshotOptions.DEFAULTS,
-                    false,
-                    WriteResults.DEFAULT_BYTES);
+            RecoveryOptions options = optionsThatTrustEmpty(trustEmpty);
             assertThatThrownBy(() -> new Recovery(disk, FILES, FILES, options).run())
                     .isInstanceOf(DamagedData.class)
                     .hasMessageContaining("snapshot.0.bak (not a valid snapshot file name)")
