@@ -5,6 +5,7 @@ import io.paddock.server.metrics.Metrics;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -17,17 +18,30 @@ final class MonitorText {
 
     static final String PADDOCK_VERSION = "paddock_version";
 
+    /**
+     * ZooKeeper prints its gauges before all other metrics. Its Nagios check reads only 2,048 bytes, and collectd 4,096.
+     */
+    private static final List<String> FIRST_METRICS = List.of("""
+            avg_latency max_latency min_latency packets_received packets_sent num_alive_connections
+            outstanding_requests znode_count watch_count watch_bytes ephemerals_count approximate_data_size
+            open_file_descriptor_count max_file_descriptor_count learners synced_followers
+            synced_non_voting_followers synced_observers pending_syncs quorum_size uptime leader_uptime
+            global_sessions local_sessions last_proposal_size max_proposal_size min_proposal_size
+            last_client_response_size max_client_response_size min_client_response_size
+            connection_drop_probability outstanding_tls_handshake auth_failed_count
+            non_mtls_remote_conn_count non_mtls_local_conn_count""".split("\\s"));
+
     private MonitorText() {}
 
     static Map<String, Object> values(Mode mode, ServerView server, Metrics metrics) {
-        Map<String, Object> values = head(mode, server);
+        Map<String, Object> values = new LinkedHashMap<>();
         metrics.forEach(values::put);
-        return values;
+        return afterHead(mode, server, values);
     }
 
     /** The names and numbers that the Prometheus provider of the original shows (operations, section 10.5). */
     static Map<String, Object> prometheusValues(Mode mode, ServerView server, Metrics metrics) {
-        Map<String, Object> values = head(mode, server);
+        Map<String, Object> values = new LinkedHashMap<>();
         for (Family family : metrics.families()) {
             for (Family.Sample sample : family.samples()) {
                 String labels = sample.labels().stream().map(Family.Label::text).collect(Collectors.joining(","));
@@ -35,6 +49,13 @@ final class MonitorText {
                 values.put(name, sample.value());
             }
         }
+        return afterHead(mode, server, values);
+    }
+
+    private static Map<String, Object> afterHead(Mode mode, ServerView server, Map<String, Object> metrics) {
+        Map<String, Object> values = head(mode, server);
+        FIRST_METRICS.stream().filter(metrics::containsKey).forEach(name -> values.put(name, metrics.get(name)));
+        values.putAll(metrics); // A key that is already there keeps its position.
         return values;
     }
 

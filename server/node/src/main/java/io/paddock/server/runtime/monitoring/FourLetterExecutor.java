@@ -62,7 +62,8 @@ final class FourLetterExecutor implements WordPort {
     @Override
     public int argumentBytes(int code) {
         Word word = Word.of(code);
-        return word == null ? 0 : word.argumentBytes();
+        // A command outside the whitelist is refused without its argument.
+        return word == null || words.isAnsweredAtOnce(word) ? 0 : word.argumentBytes();
     }
 
     @Override

@@ -121,6 +121,18 @@ class FourLetterWordsTest {
         assertThat(ours).containsAllEntriesOf(forms(apache));
     }
 
+    /** ZooKeeper's gauges end where its counters begin, and the Nagios check reads no more than 2,048 bytes. */
+    @Test
+    void theFirstBytesOfMntrHaveTheKeysThatZooKeeperPrintsFirst() throws IOException {
+        List<String> gauges = FourLetterWord.ask(apache.port(), "mntr")
+                .lines()
+                .map(line -> line.substring(0, line.indexOf('\t') + 1))
+                .takeWhile(key -> !key.equals("zk_stale_requests_dropped\t"))
+                .toList();
+        assertThat(gauges).hasSizeBetween(20, 40);
+        assertThat(FourLetterWord.ask(ours.port(), "mntr").substring(0, 2_000)).contains(gauges);
+    }
+
     /** Of each metric, whether it is a whole number, a decimal one or text; without those that name znodes. */
     private static Map<String, String> forms(ServerProcess server) throws IOException {
         Map<String, String> forms = new TreeMap<>();
@@ -197,6 +209,8 @@ class FourLetterWordsTest {
                     .isEqualTo("stat is not executed because it is not in the whitelist.\n");
             assertThat(FourLetterWord.ask(strict.port(), "isro"))
                     .isEqualTo("isro is not executed because it is not in the whitelist.\n");
+            assertThat(FourLetterWord.ask(strict.port(), "stmk"))
+                    .isEqualTo("stmk is not executed because it is not in the whitelist.\n");
             assertThat(FourLetterWord.ask(strict.port(), "ruok")).isEqualTo("imok");
             assertThat(FourLetterWord.ask(strict.port(), "srvr")).contains("Mode: standalone");
         }
