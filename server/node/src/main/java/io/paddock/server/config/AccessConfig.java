@@ -49,7 +49,7 @@ public record AccessConfig(
         SortedMap<String, String> providers = settings.allUnder(Keys.AUTH_PROVIDER);
         String x509SuperUser = settings.text(Keys.X509_SUPER_USER);
         AuthOptions options = new AuthOptions(
-                settings.text(Keys.SKIP_ACL).equals("yes"),
+                settings.isExactly(Keys.SKIP_ACL, "yes"),
                 settings.flag(Keys.DIGEST_SCHEME),
                 digestAlgorithm(settings),
                 settings.text(Keys.SUPER_DIGEST),

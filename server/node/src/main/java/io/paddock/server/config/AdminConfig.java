@@ -50,7 +50,7 @@ public record AdminConfig(
     private static final String NOT_STARTED = "the AdminServer is not started";
 
     static AdminConfig read(Settings settings) {
-        boolean enabled = !settings.text(Keys.ADMIN_ENABLED).equals("false");
+        boolean enabled = !settings.isExactly(Keys.ADMIN_ENABLED, "false");
         boolean forced = settings.flag(Keys.ADMIN_FORCE_HTTPS) && enabled;
         boolean both = settings.flag(Keys.ADMIN_UNIFICATION) && enabled;
         boolean needsCertificate = settings.flag(Keys.ADMIN_CLIENT_AUTH) && enabled;

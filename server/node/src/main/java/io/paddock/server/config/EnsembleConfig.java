@@ -86,7 +86,7 @@ public record EnsembleConfig(
                 settings.int32(Keys.QUORUM_CNXN_TIMEOUT),
                 settings.flag(Keys.PEER_KEEP_ALIVE),
                 retries < 0 ? BIND_RETRIES : retries,
-                !"no".equals(settings.text(Keys.LEADER_SERVES)),
+                !settings.isExactly(Keys.LEADER_SERVES, "no"),
                 Math.max(1, settings.int64(Keys.LEADER_SILENCE)),
                 settings.int64(Keys.NEW_ENSEMBLE_WAIT),
                 settings.int64(Keys.CATCH_UP_BYTES),

@@ -46,8 +46,8 @@ public record SaslConfig(
                 settings.text(Keys.SASL_SUPER_PASSWORD),
                 settings.flag(Keys.SASL_KEEPS_FAILED),
                 settings.text(Keys.PRINCIPAL_RULES),
-                !settings.text(Keys.PRINCIPAL_WITHOUT_HOST).equals("true"),
-                !settings.text(Keys.PRINCIPAL_WITHOUT_REALM).equals("true"),
+                !settings.isExactly(Keys.PRINCIPAL_WITHOUT_HOST, "true"),
+                !settings.isExactly(Keys.PRINCIPAL_WITHOUT_REALM, "true"),
                 settings.flag(Keys.NEEDS_KERBEROS),
                 settings.int64(Keys.TICKET_PAUSE),
                 PeerSaslConfig.read(settings));

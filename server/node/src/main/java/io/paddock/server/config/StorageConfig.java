@@ -80,7 +80,7 @@ public record StorageConfig(
                 compression(settings.text(Keys.SNAPSHOT_COMPRESSION)),
                 settings.int64(Keys.PREALLOC_SIZE),
                 settings.int64(Keys.TXN_LOG_SIZE_LIMIT),
-                !settings.text(Keys.FORCE_SYNC).equals("no"),
+                !settings.isExactly(Keys.FORCE_SYNC, "no"),
                 settings.int64(Keys.FSYNC_WARNING),
                 settings.flag(Keys.TRUST_EMPTY),
                 settings.flag(Keys.DATADIR_AUTOCREATE),

@@ -401,6 +401,27 @@ class ServerConfigReaderTest {
         assertThat(result.problems()).extracting(Problem::text).containsExactly(directory + "/no.cfg file is missing");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "admin.enableServer, False, True, true",
+        "admin.enableServer, no, yes, true",
+        "forceSync, false, true, yes",
+        "leaderServes, No, on, yes",
+        "skipACL, true, false, no",
+        "kerberos.removeHostFromPrincipal, TRUE, FALSE, false",
+        "kerberos.removeRealmFromPrincipal, yes, no, false"
+    })
+    void aValueThatMeansTheOppositeGetsAWarning(String key, String misleading, String harmless, String meaning)
+            throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        String member = SMALLEST + "dataDir=" + directory
+                + "\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n" + key + "=";
+        assertThat(problems(read(member + misleading), Severity.WARN))
+                .extracting(Problem::text)
+                .containsExactly("This value means " + meaning + ", as in ZooKeeper");
+        assertThat(read(member + harmless).problems()).isEmpty();
+    }
+
     @Test
     void theEmbeddedDefaultServesOnTheUsualPort() {
         ConfigResult result = ServerConfigReader.embedded(directory, systemProperties);

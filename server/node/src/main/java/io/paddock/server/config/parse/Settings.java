@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -22,6 +23,9 @@ import java.util.function.Function;
 public final class Settings {
 
     public static final int PORT_MAX = 65535;
+
+    private static final Set<String> ON = Set.of("true", "yes", "on", "1");
+    private static final Set<String> OFF = Set.of("false", "no", "off", "0");
 
     private final String file;
     private final Path path;
@@ -174,6 +178,21 @@ public final class Settings {
             }
         }
         return yes;
+    }
+
+    /**
+     * Reads a switch that only one exact word changes, as in ZooKeeper. Any other value keeps the default, with a warning unless the value says so.
+     */
+    public boolean isExactly(Key key, String word) {
+        String value = text(key);
+        Set<String> defaults = ON.contains(word) ? OFF : ON;
+        if (!value.equals(word) && !defaults.contains(value.toLowerCase(Locale.ROOT))) {
+            warn(
+                    key,
+                    "This value means " + key.fallback() + ", as in ZooKeeper",
+                    "exactly " + word + " or " + key.fallback());
+        }
+        return value.equals(word);
     }
 
     /** The directory of this key, null if there is none. */
