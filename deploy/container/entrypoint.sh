@@ -67,6 +67,10 @@ if [ ! -f "$folder/zoo.cfg" ]; then
     require_writable "$folder" "used because ZOO_CONF_DIR is read-only"
   fi
   configuration >"$folder/zoo.cfg"
+  # Tells "paddock recover" that no server will read this file.
+  [[ $* == *zkServer.sh* ]] || : >"$folder/.zoo.cfg.generated"
+else
+  rm -f "$folder/.zoo.cfg.generated" 2>/dev/null || true # The directory has outlived a container.
 fi
 mkdir -p "$logs" 2>/dev/null || true # A mounted zoo.cfg may name another directory.
 if [ ! -f "$data/myid" ]; then

@@ -3,19 +3,10 @@ package io.paddock.common;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclFileAttributeView;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.util.List;
-import java.util.Set;
 
 /** Replaces files so that a crash leaves either the old or the new content. The change is on disk when a method returns. Not public API. */
 public final class DurableFiles {
@@ -26,16 +17,32 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     /**
-     * Creates or replaces a file, which must have one writer at a time. The file keeps its mode or ACL, and its owner and group as far as this user may
+     * Creates or replaces a file, which must have one writer at a time. The file keeps its mode and ACL, and its owner and group as far as this user may
      * assign them. A symbolic link stays and its target is replaced, unless the target's directory is read-only, as a mounted ConfigMap is.
      */
     public static void replace(Path file, byte[] content) throws IOException {
-        write(file, content, file);
+        replace(file, content, file);
     }
 
-    /** Like {@link #replace}, with the content, the owner and the mode of the source. */
-    public static void copy(Path source, Path file) throws IOException {
-        write(file, Files.readAllBytes(source), source);
+    /** The same, but the file gets the permissions of the model, if that exists. */
+    public static void replace(Path file, byte[] content, Path model) throws IOException {
+        Path target = replacedFile(file);
+        Path draft = target.resolveSibling(target.getFileName() + ".tmp");
+        BusyFiles.deleteIfExists(draft); // What a crash has left may be read-only.
+        try {
+            try (FileChannel out = Files.exists(model)
+                    ? FilePermissions.createLike(model, draft)
+                    : FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                ByteBuffer bytes = ByteBuffer.wrap(content);
+                while (bytes.hasRemaining()) {
+                    out.write(bytes);
+                }
+                out.force(true);
+            }
+            rename(draft, target);
+        } finally {
+            BusyFiles.deleteIfExists(draft);
+        }
     }
 
     /** Gives a file its final name in the same directory. The caller has synced its content. */
@@ -68,42 +75,9 @@ public final class DurableFiles {
         return Unsupported.is(failure);
     }
 
-    private static void write(Path file, byte[] content, Path model) throws IOException {
-        Path target = followLinks(file.toAbsolutePath());
-        Path draft = target.resolveSibling(target.getFileName() + ".tmp");
-        boolean hasModel = Files.exists(model);
-        BusyFiles.deleteIfExists(draft); // What a crash has left may be read-only.
-        try {
-            // The content may hold passwords, so the draft is private until it has its final mode.
-            try (FileChannel out = FileChannel.open(
-                    draft,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    hasModel ? draftAttributes(draft, model) : new FileAttribute<?>[0])) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) {
-                    out.write(bytes);
-                }
-                PosixFileAttributeView view =
-                        Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-                if (hasModel && view != null) {
-                    assign(Files.readAttributes(model, PosixFileAttributes.class), view);
-                }
-                out.force(true);
-            }
-            rename(draft, target);
-        } finally {
-            BusyFiles.deleteIfExists(draft);
-        }
-    }
-
-    private static FileAttribute<?>[] draftAttributes(Path draft, Path model) throws IOException {
-        AclFileAttributeView view = Files.getFileAttributeView(model, AclFileAttributeView.class);
-        List<AclEntry> acl = view == null ? List.of() : view.getAcl();
-        return acl.isEmpty() ? PrivateFiles.fileAttributes(draft) : new FileAttribute<?>[] {new WindowsAcl(acl)};
-    }
-
-    private static Path followLinks(Path file) throws IOException {
-        Path target = file;
+    /** Returns the name that {@link #replace} changes, which differs if the file is a link. */
+    public static Path replacedFile(Path file) throws IOException {
+        Path target = file.toAbsolutePath();
         for (int links = 0; Files.isSymbolicLink(target); links++) {
             if (links == LINKS_MAX) {
                 throw new IOException(file + " leads to a loop of symbolic links. Correct the link.");
@@ -111,18 +85,5 @@ public final class DurableFiles {
             target = target.resolveSibling(Files.readSymbolicLink(target));
         }
         return Files.isWritable(target.getParent()) ? target : file;
-    }
-
-    private static void assign(PosixFileAttributes wanted, PosixFileAttributeView draft) throws IOException {
-        try {
-            draft.setGroup(wanted.group());
-            draft.setOwner(wanted.owner());
-        } catch (FileSystemException notPermitted) {
-            // Only root can give a file away. A server must still be able to replace root's zoo.cfg in its own
-            // directory.
-        }
-        if (!wanted.permissions().equals(draft.readAttributes().permissions())) { // Some mounts refuse every chmod.
-            draft.setPermissions(wanted.permissions());
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.common;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,26 @@ class DurableFilesTest {
         assertThat(file).hasContent("new");
         assertThat(leftover).doesNotExist();
         assertThat(Files.readAttributes(file, "unix:uid,gid,mode")).isEqualTo(before);
+    }
+
+    @Test
+    void aReplacedFileKeepsItsPosixAcl() throws Exception {
+        Path file = Files.writeString(directory.resolve("zoo.cfg"), "the old text");
+        assumeTrue(
+                shell("setfacl --set u::r,u:$(id -u):rw,g::-,o::- zoo.cfg").isEmpty(), "needs setfacl and POSIX ACLs");
+        String before = shell("getfacl zoo.cfg");
+        DurableFiles.replace(file, NEW);
+        assertThat(file).hasContent("new");
+        assertThat(shell("getfacl zoo.cfg")).contains("group::---", "mask::rw-").isEqualTo(before);
+        assertThat(directory.toFile().list()).containsExactly("zoo.cfg");
+    }
+
+    private String shell(String command) throws IOException {
+        Process process = new ProcessBuilder("sh", "-c", command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     @Test

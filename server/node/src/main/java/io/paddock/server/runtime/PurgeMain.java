@@ -4,6 +4,7 @@ import io.paddock.common.BusyFiles;
 import io.paddock.server.admin.http.JsonText;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.files.FileChecks;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class PurgeMain {
     private final PrintStream jsonOut;
     private final PrintStream err;
     private long freedBytes;
+    private IOException failure;
     private final List<String> removed = new ArrayList<>();
 
     /** With {@code json}, only the result goes to {@code out}. */
@@ -128,10 +130,14 @@ public final class PurgeMain {
             for (Path file : keep == 1 ? retention.removableButOne() : retention.removable(keep)) {
                 remove(file);
             }
+            if (failure != null) { // ZooKeeper's tool also removes what it can, and exits with 0.
+                err.println("Some old files remain: " + FileChecks.describe(failure)
+                        + ". The server's data is intact. Correct the cause, and repeat the command.");
+            }
             out.println(summary(keep));
             return 0;
         } catch (IOException e) {
-            err.println("Purge stopped: cannot list or read the data files: " + e);
+            err.println("Purge stopped: cannot list or read the data files: " + e + ". No file was removed.");
             return 1;
         }
     }
@@ -140,6 +146,8 @@ public final class PurgeMain {
         if (!removed.isEmpty()) {
             return "Freed " + SizeText.of(freedBytes) + " in " + removed.size()
                     + (removed.size() == 1 ? " file." : " files.");
+        } else if (failure != null) {
+            return "Freed nothing.";
         }
         return keep == 1
                 ? "Freed nothing. Recovery needs the newest valid snapshot and the logs after it."
@@ -162,6 +170,7 @@ public final class PurgeMain {
             LOG.debug("{} was removed by somebody else", file);
         } catch (IOException e) {
             err.println("Failed to remove " + file);
+            failure = e;
         }
     }
 }

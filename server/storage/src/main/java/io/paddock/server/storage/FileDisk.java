@@ -2,6 +2,7 @@ package io.paddock.server.storage;
 
 import io.paddock.common.BusyFiles;
 import io.paddock.common.DurableFiles;
+import io.paddock.common.FilePermissions;
 import io.paddock.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,25 +37,35 @@ public final class FileDisk implements Disk {
         void force(Path directory) throws IOException;
     }
 
+    /** Creates and opens a file, and so decides its permissions. */
+    private interface Creation {
+        FileChannel create(Path file) throws IOException;
+    }
+
     private final DirectoryForce directoryForce;
-    private final boolean ownerOnly;
+    private final Creation creation;
 
     public FileDisk() {
         this(DurableFiles::syncDirectory);
     }
 
     FileDisk(DirectoryForce directoryForce) {
-        this(directoryForce, false);
+        this(directoryForce, FileDisk::createNew);
     }
 
-    private FileDisk(DirectoryForce directoryForce, boolean ownerOnly) {
+    private FileDisk(DirectoryForce directoryForce, Creation creation) {
         this.directoryForce = directoryForce;
-        this.ownerOnly = ownerOnly;
+        this.creation = creation;
     }
 
     /** Returns a disk that creates files with mode 600, whatever the umask is. */
     public static FileDisk ownerOnly() {
-        return new FileDisk(DurableFiles::syncDirectory, true);
+        return new FileDisk(DurableFiles::syncDirectory, file -> createNew(file, PrivateFiles.fileAttributes(file)));
+    }
+
+    /** Returns a disk that creates files with the permissions of that file. */
+    public static FileDisk withPermissionsOf(Path model) {
+        return new FileDisk(DurableFiles::syncDirectory, file -> FilePermissions.createLike(model, file));
     }
 
     // File asks the kernel directly. FileStore would parse the mount table, which fails in some containers.
@@ -112,11 +123,14 @@ public final class FileDisk implements Disk {
 
     @Override
     public DiskFile create(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(
+        return new OpenFile(creation.create(file), file, identity(file));
+    }
+
+    private static FileChannel createNew(Path file, FileAttribute<?>... attributes) throws IOException {
+        return FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
-                ownerOnly ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[0]);
-        return new OpenFile(channel, file, identity(file));
+                attributes);
     }
 
     /** Null where the system does not tell. */

@@ -6,6 +6,8 @@ import io.paddock.common.Zxid;
 import io.paddock.server.export.SubtreeExport;
 import io.paddock.server.storage.BackupStatus;
 import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.files.ChangeFailure;
+import io.paddock.server.storage.files.DataReplacement;
 import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
@@ -66,19 +68,30 @@ public final class BackupActions {
                 list(call);
             }
             return true;
-        } catch (BackupProblem | StorageProblem e) {
+        } catch (BackupProblem | StorageProblem | ChangeFailure e) {
             err.println(e.getMessage());
         } catch (AccessDeniedException e) {
             err.println("Permission denied: " + e.getFile()
-                    + ". Run the command as the server's user, and make that user the owner of the backup directory.");
+                    + ". Run the command as the server's user, and make that user the owner of the backup directory."
+                    + stateAfterFailure(call));
         } catch (IOException e) {
-            err.println("A file could not be read or written: " + e);
+            err.println("A file could not be read or written: " + e + "." + stateAfterFailure(call));
         } catch (OutOfMemoryError e) {
             err.println("Out of memory: the Java heap is limited to "
                     + (Runtime.getRuntime().maxMemory() >> 20)
                     + " MB. Set JVMFLAGS=-Xmx8g, for example, and try again.");
         }
         return false;
+    }
+
+    /** Describes a failure that is not a {@link ChangeFailure}. */
+    private static String stateAfterFailure(BackupCall call) {
+        if (call instanceof BackupCall.Take) {
+            return " The earlier backups are intact.";
+        } else if (call instanceof BackupCall.Restore) {
+            return " The server still has its previous data.";
+        }
+        return call instanceof BackupCall.Export export ? " " + export.file + " was not written." : "";
     }
 
     private void take(BackupCall.Take call, DataDirs directories, Committed end) throws BackupProblem, IOException {
@@ -97,7 +110,7 @@ public final class BackupActions {
             if (call.keep > 0) {
                 List<Backup> backups = folder.backups();
                 for (Backup old : backups.subList(0, Math.max(0, backups.size() - call.keep))) {
-                    BackupFolder.delete(old.folder());
+                    BackupFolder.remove(old.folder());
                     removed.add(old.folder());
                     if (!call.json) {
                         out.println("Removed " + old.folder());
@@ -165,6 +178,7 @@ public final class BackupActions {
     }
 
     private void restore(BackupCall.Restore call, DataDirs target) throws BackupProblem, IOException {
+        DataReplacement.check(target);
         Moment moment = call.moment();
         Backup backup = new BackupFolder(call.folder).holding(moment);
         backup.check();
@@ -178,20 +192,30 @@ public final class BackupActions {
         long zxid = rebuilt.tree().lastZxid();
         int ephemerals = HistoryReplacement.endSessions(rebuilt.tree());
         long knownUntilMs = backup.manifest().last().timeMs();
-        PrivateFiles.createDirectories(target.snapshots());
-        PrivateFiles.createDirectories(target.logs());
+        for (Path directory : List.of(target.snapshots(), target.logs())) {
+            if (!Files.exists(directory)) {
+                PrivateFiles.createDirectories(directory);
+                if ("root".equals(System.getProperty("user.name"))) {
+                    giveToDirectoryOwner(directory);
+                }
+            }
+        }
         target.prepare(true);
         List<Path> former;
         long epoch;
         try (DirectoryLock lock = DirectoryLock.acquire(target)) {
             assert lock != null;
-            HistoryReplacement replacement = new HistoryReplacement(FileDisk.ownerOnly(), target);
+            HistoryReplacement replacement = new HistoryReplacement(new FileDisk(), target);
             epoch = chooseEpoch(
                     call,
                     replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder).newestEpoch(), knownUntilMs));
-            former = replacement.replaceBy(rebuilt.tree(), epoch, knownUntilMs);
-            giveToDirectoryOwner(
-                    SnapshotFile.list(new FileDisk(), target.snapshots()).get(0).path());
+            former = DataReplacement.run(target, epoch, disk -> {
+                List<Path> folders =
+                        new HistoryReplacement(disk, target).replaceBy(rebuilt.tree(), epoch, knownUntilMs);
+                giveToDirectoryOwner(
+                        SnapshotFile.list(disk, target.snapshots()).get(0).path());
+                return folders;
+            });
             former.forEach(this::giveToDirectoryOwner);
         }
         if (call.json) {

@@ -3,10 +3,13 @@ package io.paddock.server.backup;
 import io.paddock.common.BusyFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
+import io.paddock.server.storage.files.ChangeFailure;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -124,6 +127,25 @@ record BackupFolder(Path folder) {
         BusyFiles.move(unfinished, target);
         new io.paddock.server.storage.FileDisk().forceDirectory(folder);
         return target;
+    }
+
+    /** Renames the backup first, so that a failure leaves no partial backup for a restore to choose. */
+    static void remove(Path backup) throws IOException {
+        Path unfinished = backup.resolveSibling(UNFINISHED + backup.getFileName());
+        try (Stream<Path> files = Files.walk(backup)) {
+            for (Path directory : files.filter(Files::isDirectory).toList()) {
+                directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
+            }
+            BusyFiles.move(backup, unfinished);
+            delete(unfinished);
+        } catch (IOException | UncheckedIOException e) {
+            IOException cause = e instanceof UncheckedIOException unchecked ? unchecked.getCause() : (IOException) e;
+            throw new ChangeFailure(
+                    "remove the old backup " + backup,
+                    cause,
+                    "The new backup is complete. Delete " + (Files.exists(unfinished) ? unfinished : backup)
+                            + " yourself.");
+        }
     }
 
     static void delete(Path tree) throws IOException {

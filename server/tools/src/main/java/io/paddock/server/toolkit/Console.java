@@ -1,5 +1,6 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.server.storage.files.ChangeFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -53,7 +54,7 @@ record Console(InputStream in, TextOutput out, PrintStream err, Progress progres
             if (String.valueOf(e.getMessage()).contains("Broken pipe")) {
                 return 0; // "| head" has seen enough.
             }
-            err.println("I/O error: " + e);
+            err.println("I/O error: " + (e instanceof ChangeFailure ? e.getMessage() : e));
             return Failure.FAILED;
         } catch (OutOfMemoryError e) {
             err.println("Out of memory: the Java heap is limited to "

@@ -1,6 +1,7 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.files.ChangeFailure;
 import io.paddock.server.storage.log.InspectedLog;
 import io.paddock.server.storage.log.TailCheck;
 import java.io.IOException;
@@ -73,6 +74,10 @@ public final class TxnLogToolkit {
                 return new LogChop(console, file, log).run(zxid);
             }
             return new LogDump(console, file, log, call.hasOption('r'), call.hasOption('v'), call.hasOption('y')).run();
+        } catch (IOException e) {
+            throw zxid >= 0 || call.hasOption('r')
+                    ? new ChangeFailure("copy " + file, e, "The original is unchanged.")
+                    : e;
         }
     }
 

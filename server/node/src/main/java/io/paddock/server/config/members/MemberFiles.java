@@ -10,9 +10,12 @@ import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.storage.files.FileChanges;
+import io.paddock.server.storage.files.MountedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,12 +30,17 @@ import java.util.stream.Collectors;
  * {@code zoo.cfg.dynamic.next} has the proposed members. Each file is replaced atomically, and is on disk when a method
  * returns.
  *
+ * <p>If {@code zoo.cfg} is a {@link MountedFile}, its directory ends with the container. The commands then put the other files into the data directory,
+ * as {@code mounted-zoo.cfg.*}. A server overwrites a mounted file only if it names such a file, because other containers may share any other.
+ *
  * <p>Owned by the replica thread.
  */
 public final class MemberFiles {
 
     private static final String VERSION = "version=";
     private static final String EVERYWHERE = "0.0.0.0";
+
+    private static final String MOUNTED = "mounted-";
 
     private final Path file;
     private final long sid;
@@ -46,6 +54,14 @@ public final class MemberFiles {
     public MemberFiles(Path file, long sid) {
         this.file = file.toAbsolutePath();
         this.sid = sid;
+    }
+
+    /** Returns where a command keeps the file that belongs to this configuration file and has this suffix. */
+    public static Path companion(Path file, Path dataDir, String suffix) throws IOException {
+        String name = file.getFileName() + suffix;
+        return MountedFile.isMountPoint(file)
+                ? dataDir.toAbsolutePath().resolve(MOUNTED + name)
+                : file.resolveSibling(name);
     }
 
     /** The members that were proposed when the server was last up; null if there were none. */
@@ -78,14 +94,30 @@ public final class MemberFiles {
      */
     public void activate(Ensemble members, Ensemble before) throws IOException {
         keys = null;
-        Path dynamic = beside(".dynamic." + Long.toHexString(members.version()));
+        Path stem = beside("");
+        if (stem.equals(file) && MountedFile.isMountPoint(file)) {
+            throw new IOException(file + " is mounted as a single file; mount its directory instead");
+        }
+        FileChanges changes = new FileChanges();
+        Set<String> kept = addChanges(changes, stem, members, before);
+        changes.write();
+        keys = kept;
+    }
+
+    /** Adds the changes of {@link #activate} to those of a command. */
+    public void plan(FileChanges changes, Path dataDir, Ensemble members, Ensemble before) throws IOException {
+        addChanges(changes, companion(file, dataDir, ""), members, before);
+    }
+
+    /** Returns the keys that stay in the configuration file. */
+    private Set<String> addChanges(FileChanges changes, Path stem, Ensemble members, Ensemble before)
+            throws IOException {
+        Path dynamic = stem.resolveSibling(stem.getFileName() + ".dynamic." + Long.toHexString(members.version()));
         if (members.version() != 0) {
-            DurableFiles.replace(dynamic, members(members).getBytes(StandardCharsets.UTF_8));
+            changes.put(dynamic, members(members).getBytes(StandardCharsets.UTF_8), currentList());
         }
         String text = TextFile.read(file, StandardCharsets.ISO_8859_1);
-        if (!Files.exists(beside(".bak"))) {
-            DurableFiles.copy(file, beside(".bak"));
-        }
+        changes.keepCopy(file, stem.resolveSibling(stem.getFileName() + ".bak"));
         Peer self = members.peer(sid);
         Peer former = before.peer(sid);
         // The new line may name a host that this server cannot bind, such as a service address.
@@ -110,8 +142,8 @@ public final class MemberFiles {
                 + (losesWildcard ? listenOnAll + "=true\n" : "")
                 + (hasOneVoter ? standalone + "=false\n" : "")
                 + (members.version() == 0 ? members(members) : Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path) + "\n";
-        DurableFiles.replace(file, TextFile.forProperties(all).getBytes(StandardCharsets.ISO_8859_1));
-        keys = kept;
+        changes.put(file, TextFile.forProperties(all).getBytes(StandardCharsets.ISO_8859_1));
+        return kept;
     }
 
     /** False if only its line can give this member a plain port at its next start. */
@@ -163,7 +195,28 @@ public final class MemberFiles {
         return lines.stream().sorted().collect(Collectors.joining("\n"));
     }
 
-    private Path beside(String suffix) {
+    /** Returns the file that lists the members now. */
+    private Path currentList() throws IOException {
+        String dynamic =
+                PropertyLines.parse(TextFile.read(file, StandardCharsets.ISO_8859_1), "", new ArrayList<>()).stream()
+                        .filter(setting -> setting.key().equals(Keys.DYNAMIC_CONFIG_FILE.name()))
+                        .map(setting -> setting.value())
+                        .reduce("", (earlier, later) -> later);
+        try {
+            return dynamic.isEmpty() ? file : Path.of(dynamic);
+        } catch (InvalidPathException editedSinceTheStart) {
+            return file;
+        }
+    }
+
+    private Path beside(String suffix) throws IOException {
+        if (MountedFile.isMountPoint(file)) {
+            Path list = currentList();
+            String stem = MOUNTED + file.getFileName();
+            if (String.valueOf(list.getFileName()).startsWith(stem)) {
+                return list.resolveSibling(stem + suffix);
+            }
+        }
         return file.resolveSibling(file.getFileName() + suffix);
     }
 }

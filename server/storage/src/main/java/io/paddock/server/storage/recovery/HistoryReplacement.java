@@ -131,7 +131,7 @@ public final class HistoryReplacement {
     }
 
     /** Copies that people keep beside the files go, too: servers of Apache's read some of them. */
-    private static boolean belongsToHistory(String name) {
+    public static boolean belongsToHistory(String name) {
         FileName parsed = FileName.of(name);
         return parsed.kind().equals("log")
                 || parsed.kind().equals("snapshot")

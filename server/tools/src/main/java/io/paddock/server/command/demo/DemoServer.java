@@ -1,7 +1,5 @@
 package io.paddock.server.command.demo;
 
-import io.paddock.common.DurableFiles;
-import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import io.paddock.server.command.local.ScriptStatus;
 import io.paddock.server.command.local.ServerProcess;
@@ -11,6 +9,7 @@ import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.storage.files.FileChanges;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -35,9 +34,6 @@ record DemoServer(int id, Path home) {
             return;
         }
         Path data = home.resolve("data");
-        Files.createDirectories(home);
-        PrivateFiles.createDirectories(data);
-        DurableFiles.replace(data.resolve("myid"), (id + "\n").getBytes(StandardCharsets.UTF_8));
         int port = firstPort + id - 1;
         StringBuilder text = new StringBuilder("tickTime=2000\ninitLimit=10\nsyncLimit=5\n")
                 .append("dataDir=" + TextFile.propertyValue(data.toString()) + "\n")
@@ -49,7 +45,10 @@ record DemoServer(int id, Path home) {
             text.append(
                     "server." + other + "=127.0.0.1:" + (base + 10) + ":" + (base + 20) + ";127.0.0.1:" + base + "\n");
         }
-        DurableFiles.replace(config(), text.toString().getBytes(StandardCharsets.UTF_8));
+        FileChanges files = new FileChanges()
+                .put(data.resolve("myid"), (id + "\n").getBytes(StandardCharsets.UTF_8))
+                .put(config(), text.toString().getBytes(StandardCharsets.UTF_8));
+        files.apply();
     }
 
     String clientPort() {

@@ -1,7 +1,6 @@
 package io.paddock.server.command.local;
 
 import io.paddock.common.BusyFiles;
-import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.Exit;
@@ -9,15 +8,20 @@ import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.storage.files.ChangeFailure;
+import io.paddock.server.storage.files.FileChanges;
+import io.paddock.server.storage.files.FileChecks;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
@@ -78,27 +82,58 @@ public final class InitCommand implements Subcommand, Aliased {
 
     private void initialize(Path dataDir, DataDirs data, Terminal terminal) throws IOException {
         Path myidFile = dataDir.resolve("myid");
-        delete(myidFile);
-        for (Path directory : new LinkedHashSet<>(List.of(data.snapshots(), data.logs()))) {
-            if (has(directory, "quarantine-.*")) { // The server has set that data aside. It may be the last copy.
-                terminal.println("Keeping the quarantine-N folders in " + directory
-                        + "; remove them when you no longer need them");
-                for (Path entry : list(directory, "(?!quarantine-).*")) {
-                    delete(entry);
-                }
-            } else {
-                delete(directory);
-            }
-            PrivateFiles.createDirectories(directory.toAbsolutePath().getParent());
-            PrivateFiles.createDirectories(directory);
-        }
+        Set<Path> directories = new LinkedHashSet<>(List.of(data.snapshots(), data.logs()));
+        List<Path> obsolete = new ArrayList<>();
+        FileChanges files = new FileChanges();
         if (myid.isEmpty()) {
-            terminal.println("No myid provided, be sure to specify it in " + myidFile + " if using non-standalone");
+            collect(myidFile, obsolete);
         } else {
-            terminal.println("Using myid of " + myid);
-            DurableFiles.replace(myidFile, (myid + "\n").getBytes(StandardCharsets.US_ASCII));
+            files.put(myidFile, (myid + "\n").getBytes(StandardCharsets.US_ASCII));
         }
-        DurableFiles.replace(dataDir.resolve("initialize"), new byte[0]);
+        files.put(dataDir.resolve("initialize"), new byte[0]).check();
+        for (Path directory : directories) {
+            collectData(directory, obsolete, terminal);
+        }
+        int deleted = 0;
+        try {
+            for (Path path : obsolete) {
+                BusyFiles.deleteIfExists(path);
+                deleted++;
+            }
+            for (Path directory : directories) {
+                PrivateFiles.createDirectories(directory.toAbsolutePath().getParent());
+                PrivateFiles.createDirectories(directory);
+            }
+            files.write();
+        } catch (IOException e) {
+            throw new ChangeFailure(
+                    "initialize " + dataDir,
+                    e,
+                    (deleted == 0
+                                    ? "No data was deleted."
+                                    : deleted + " of " + obsolete.size()
+                                            + " files were deleted, so do not start the server.")
+                            + " Correct the cause, and repeat the command with --force.");
+        }
+        terminal.println(
+                myid.isEmpty()
+                        ? "No myid provided, be sure to specify it in " + myidFile + " if using non-standalone"
+                        : "Using myid of " + myid);
+    }
+
+    /** The directory itself stays, with its owner and permissions. It may also be a mount point. */
+    private static void collectData(Path directory, List<Path> obsolete, Terminal terminal) throws IOException {
+        if (has(directory, "quarantine-.*")) { // The server has set that data aside. It may be the last copy.
+            terminal.println(
+                    "Keeping the quarantine-N folders in " + directory + "; remove them when you no longer need them");
+        } else if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            collect(directory, obsolete);
+            return;
+        }
+        FileChecks.requireWritableDirectory(directory);
+        for (Path entry : list(directory, "(?!quarantine-|lost\\+found$).*")) {
+            collect(entry, obsolete);
+        }
     }
 
     private static boolean has(Path directory, String pattern) throws IOException {
@@ -109,17 +144,23 @@ public final class InitCommand implements Subcommand, Aliased {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(entry -> entry.getFileName().toString().matches("(?s)" + pattern))
                     .toList();
+        } catch (IOException e) {
+            throw new ChangeFailure(
+                    "list " + directory, e, "Run the command as the server's user. No file was changed.");
         }
     }
 
-    /** Follows no link. */
-    private static void delete(Path path) throws IOException {
+    /** Checks that the path can be deleted, and adds it after its contents. Follows no link. */
+    private static void collect(Path path, List<Path> obsolete) throws IOException {
+        FileChecks.requireRemovable(path);
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             for (Path entry : list(path, ".*")) {
-                delete(entry);
+                collect(entry, obsolete);
             }
         }
-        BusyFiles.deleteIfExists(path);
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            obsolete.add(path);
+        }
     }
 
     private static Path defaultFile(Terminal terminal) {

@@ -13,6 +13,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.storage.files.ChangeFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -182,6 +183,7 @@ final class Join extends MemberStep {
         self = file.withClients(
                 new Peer(id, place.addresses(ConnectString.parse(servers).servers()), false, null), former);
         boolean isListed = MemberLines.isSamePlace(former, self);
+        file.check(id);
         if (former != null) {
             move(former, as(id, false, members), session);
         }
@@ -280,6 +282,9 @@ final class Join extends MemberStep {
             try {
                 if (!started || server.stopDespiteSignals() == Exit.OK) {
                     rollBack(abort);
+                } else {
+                    server.terminal.note(
+                            "The server is not a member, but it did not stop and keeps the new files. Stop it, and run the join again.");
                 }
             } catch (ClientException | IOException | InterruptedException e) {
                 report(e, abort);
@@ -294,7 +299,14 @@ final class Join extends MemberStep {
     }
 
     private void rollBack(Abort abort) throws IOException, InterruptedException {
-        rollback.restore();
+        try {
+            rollback.restore();
+        } catch (IOException e) {
+            throw new ChangeFailure(
+                    "restore the server's files",
+                    e,
+                    "The server is stopped and is not a member, but may have the new configuration. Correct the cause, and run the join again.");
+        }
         server.print("Restored the server's files to their state before the join");
         if (removed != null) {
             server.print(

@@ -1,14 +1,14 @@
 package io.paddock.server.command.member;
 
 import io.paddock.common.BusyFiles;
-import io.paddock.common.DurableFiles;
 import io.paddock.common.Platform;
 import io.paddock.common.PrivateFiles;
+import io.paddock.server.storage.files.FileChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +18,7 @@ final class JoinRollback {
     private static final String PERMISSIONS = Platform.WINDOWS ? "acl:acl" : "posix:permissions";
 
     private final ServerFile server;
-    private final Map<Path, byte[]> contents = new HashMap<>();
+    private final Map<Path, byte[]> contents = new LinkedHashMap<>();
     private final Map<Path, Object> modes = new HashMap<>();
     private final List<Path> dataFiles;
     private final boolean hadData;
@@ -44,9 +44,7 @@ final class JoinRollback {
             if (!Files.exists(file)) {
                 PrivateFiles.createFile(file);
             }
-            if (!Arrays.equals(Files.readAllBytes(file), contents.get(file))) {
-                DurableFiles.replace(file, contents.get(file));
-            }
+            new FileChanges().put(file, contents.get(file)).write();
             // Only now: until its text is restored, the file may hold the super user's password hash.
             if (!modes.get(file).equals(Files.getAttribute(file, PERMISSIONS))) {
                 Files.setAttribute(file, PERMISSIONS, modes.get(file));

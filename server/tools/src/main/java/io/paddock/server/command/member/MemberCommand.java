@@ -129,11 +129,18 @@ public final class MemberCommand implements Aliased {
             boolean hasProcess = server.process().isPresent();
             long id = place.id != null ? place.id : Objects.requireNonNullElse(file.id(), 1L);
             Peer self = file.withClients(new Peer(id, place.addresses(List.of()), true, null), null);
+            file.check(id);
             file.write(self, List.of(), 0, Map.of());
             server.print("Server " + id + " starts a new ensemble. Other servers connect to it as "
                     + self.addresses().get(0).host() + " (use --host <name> to change that)");
             if (hasProcess || !server.responds()) {
-                return server.run("restart");
+                Exit restart = server.run("restart");
+                if (restart != Exit.OK) {
+                    server.terminal.note(
+                            server.config
+                                    + " now describes the ensemble, and the server keeps its data. Correct the cause, and start the server.");
+                }
+                return restart;
             }
             server.print("The server is running, but zkServer.sh did not start it: restart it as it was started, with "
                     + server.config);

@@ -1,17 +1,19 @@
 package io.paddock.server.command.member;
 
 import io.paddock.client.ConnectString;
-import io.paddock.common.DurableFiles;
 import io.paddock.common.Platform;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Peer.ClientAddress;
 import io.paddock.server.runtime.scripts.ConfigQuery;
+import io.paddock.server.storage.files.FileChanges;
+import io.paddock.server.storage.files.FileChecks;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -171,12 +173,32 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
 
     /** Returns the existing files that a join, or the server after it, may write. */
     List<Path> configFiles() throws IOException {
-        String names = Pattern.quote(file.getFileName().toString()) + "(\\.bak|\\.dynamic(\\.next|\\.[0-9a-f]+)?)?";
+        Path stem = companion("");
+        String names = Pattern.quote(stem.getFileName().toString()) + "(\\.bak|\\.dynamic(\\.next|\\.[0-9a-f]+)?)";
         return Stream.concat(
-                        filesIn(file.getParent()).stream()
+                        filesIn(stem.getParent()).stream()
                                 .filter(path -> path.getFileName().toString().matches(names)),
-                        Stream.of(data().resolve("myid")).filter(Files::exists))
+                        Stream.of(file, data().resolve("myid")).filter(Files::exists))
                 .toList();
+    }
+
+    private Path companion(String suffix) throws IOException {
+        return MemberFiles.companion(file, data(), suffix);
+    }
+
+    /** Throws unless {@link #write}, and the server after it, can write their files. Changes nothing. */
+    void check(long id) throws IOException {
+        FileChecks.requireReplaceable(file);
+        FileChecks.requireReplaceable(companion(".dynamic"));
+        withId(id).check();
+        FileChecks.requireWritableDirectory(data().resolve("version-2"));
+        if (value("dataLogDir") != null) {
+            FileChecks.requireWritableDirectory(Path.of(value("dataLogDir"), "version-2"));
+        }
+    }
+
+    private FileChanges withId(long id) throws IOException {
+        return new FileChanges().put(data().resolve("myid"), bytes(List.of(Long.toString(id))));
     }
 
     private static List<Path> filesIn(Path directory) throws IOException {
@@ -216,29 +238,25 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
             }
         });
         superUser.forEach((key, value) -> all.add(key + "=" + TextFile.propertyValue(value)));
-        Path dynamic = file.resolveSibling(
-                file.getFileName() + ".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
+        Path dynamic = companion(".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
         if (one) {
             all.add("standaloneEnabled=false");
         }
         all.add("reconfigEnabled=true");
         all.add("dynamicConfigFile=" + TextFile.propertyValue(dynamic.toString()));
-        Path written = file.resolveSibling(file.getFileName() + ".bak");
-        if (Files.exists(file) && !Files.exists(written)) {
-            DurableFiles.copy(file, written);
-        }
+        FileChanges changes = withId(self.sid())
+                .keepCopy(file, companion(".bak"))
+                .put(dynamic, bytes(members.stream().map(MemberLines::line).toList()), file)
+                .put(file, bytes(all));
         if (superUser.containsKey(MemberCredentials.SUPER_DIGEST)) {
+            changes.check();
             makePrivate();
         }
-        PrivateFiles.createDirectories(data());
-        replace(data().resolve("myid"), List.of(Long.toString(self.sid())));
-        replace(dynamic, members.stream().map(MemberLines::line).toList());
-        replace(file, all); // Last, because it puts the others into effect.
+        changes.apply();
     }
 
-    private static void replace(Path target, List<String> lines) throws IOException {
-        String content = TextFile.forProperties(String.join("\n", lines) + "\n");
-        DurableFiles.replace(target, content.getBytes(StandardCharsets.ISO_8859_1));
+    private static byte[] bytes(List<String> lines) {
+        return TextFile.forProperties(String.join("\n", lines) + "\n").getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private static void addKeys(Map<String, String> keys, String portKey, ClientAddress address) {

@@ -1,23 +1,32 @@
 package io.paddock.server.command.recover;
 
-import io.paddock.common.DurableFiles;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.storage.files.ChangeFailure;
+import io.paddock.server.storage.files.DataReplacement;
+import io.paddock.server.storage.files.FileChanges;
+import io.paddock.server.storage.files.MountedFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** The server of this machine, with its configuration as its next start would read it. */
-record StoppedMember(Path file, ServerConfig config) {
+record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
+
+    /** The image's entry point leaves this beside a zoo.cfg that it has written for a command other than the server. */
+    private static final String GENERATED = ".zoo.cfg.generated";
 
     private static final Pattern PROPERTY = Pattern.compile("(?<!\\S)-D([^\\s=]+)=(\\S*)");
 
@@ -36,7 +45,10 @@ record StoppedMember(Path file, ServerConfig config) {
         } else if (accepted.config().ensemble() == null) {
             throw new IOException(file + " describes a standalone server, which needs no quorum. Start it.");
         }
-        return new StoppedMember(file.toAbsolutePath(), accepted.config());
+        return new StoppedMember(
+                file.toAbsolutePath(),
+                accepted.config(),
+                !terminal.environment().getOrDefault("PADDOCK_CONTAINER", "").isEmpty());
     }
 
     long id() {
@@ -62,25 +74,78 @@ record StoppedMember(Path file, ServerConfig config) {
             DirectoryLock.check(directories());
             return DirectoryLock.needless();
         }
+        DataReplacement.check(directories());
         directories().prepare(true);
         return DirectoryLock.acquire(directories());
     }
 
+    /** Throws unless the server's next start will read these members. Changes nothing. */
     void requireWritable(Ensemble next) throws IOException {
-        if (!next.equals(members()) && !Files.isWritable(file.getParent())) {
-            throw new IOException(
-                    "Cannot write the new member list. Make " + file.getParent() + " writable for the server's user.");
+        if (next.sameMembers(members())) {
+            changes(next, 0).check();
+            return;
         }
+        List<String> lines = EnsembleText.write(next)
+                .lines()
+                .filter(line -> !line.startsWith("version="))
+                .toList();
+        boolean hasOneVoter = next.voters().size() == 1;
+        String settings = String.join(" ", lines) + (hasOneVoter ? " standaloneEnabled=false" : "");
+        String lost =
+                file + " ends with this container, so the server would not get the new members. No file was changed. ";
+        if (inContainer && Files.exists(file.resolveSibling(GENERATED))) {
+            throw new IOException(
+                    lost + "Repeat the command, and then replace the server's container, both with ZOO_SERVERS='"
+                            + String.join(
+                                    " ",
+                                    lines.stream()
+                                            .filter(line -> line.startsWith("server."))
+                                            .toList()) + "'"
+                            + (hasOneVoter ? " ZOO_STANDALONE_ENABLED=false" : ""));
+        } else if (inContainer && isPartOfImage()) {
+            throw new IOException(lost + "Mount a copy in this container and in the server's, and repeat the command.");
+        }
+        try {
+            changes(next, 0).check();
+        } catch (ChangeFailure e) {
+            throw next.version() != 0
+                    ? e
+                    : new IOException(
+                            e.getMessage() + " You can also set these lines in " + file
+                                    + " yourself, and repeat the command: " + settings,
+                            e);
+        }
+    }
+
+    private boolean isPartOfImage() {
+        try {
+            FileStore store = Files.getFileStore(file);
+            return store.type().contains("overlay")
+                    && !MountedFile.isMountPoint(file)
+                    && !store.equals(Files.getFileStore(config.storage().dataDir()));
+        } catch (IOException noMountTable) {
+            return false;
+        }
+    }
+
+    /** Returns the changes of the configuration, which are none if it has these members. */
+    FileChanges changes(Ensemble next, long epoch) throws IOException {
+        FileChanges changes = new FileChanges();
+        if (!next.equals(members())) {
+            changes.keepCopy(file, previousFile(epoch));
+            new MemberFiles(file, id()).plan(changes, config.storage().dataDir(), next, members());
+        }
+        return changes;
     }
 
     void write(Ensemble next, long epoch, Terminal terminal) throws IOException {
         if (!next.equals(members())) {
-            Path copy = file.resolveSibling(file.getFileName() + ".before-recovery-" + epoch);
-            if (Files.notExists(copy)) {
-                DurableFiles.copy(file, copy);
-            }
-            new MemberFiles(file, id()).activate(next, members());
-            terminal.println("The previous configuration is in " + copy + ".");
+            changes(next, epoch).write();
+            terminal.println("The previous configuration is in " + previousFile(epoch) + ".");
         }
+    }
+
+    private Path previousFile(long epoch) throws IOException {
+        return MemberFiles.companion(file, config.storage().dataDir(), ".before-recovery-" + epoch);
     }
 }

@@ -1,0 +1,95 @@
+package io.paddock.common;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/** Gives a new file the permissions of an existing file. Not public API. */
+public final class FilePermissions {
+
+    private FilePermissions() {}
+
+    /**
+     * Creates and opens an empty file with the mode and the ACL of the model, and with its owner and group as far as this user may assign them. The
+     * model should be small, because this copies it. Like any new file, the file inherits its directory's default ACL if the model has no ACL.
+     */
+    public static FileChannel createLike(Path model, Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return createPosix(model, file);
+        }
+        AclFileAttributeView view = Files.getFileAttributeView(model, AclFileAttributeView.class);
+        List<AclEntry> acl = view == null ? List.of() : view.getAcl();
+        return openEmpty(acl.isEmpty() ? PrivateFiles.createFile(file) : Files.createFile(file, new WindowsAcl(acl)));
+    }
+
+    /** Java has no API for POSIX ACLs, but a copy carries them along. A private directory hides the copy until it has its group and its ACL. */
+    private static FileChannel createPosix(Path model, Path file) throws IOException {
+        PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
+        Path directory = Files.createTempDirectory(
+                file.toAbsolutePath().getParent(), ".paddock-", PrivateFiles.directoryAttributes(file));
+        Path copy = directory.resolve(file.getFileName());
+        FileChannel channel = null;
+        try {
+            copy(model, copy);
+            PosixFileAttributeView view =
+                    Files.getFileAttributeView(copy, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+            if (!Files.isWritable(copy)) {
+                view.setPermissions(PosixFilePermissions.fromString("rw-------"));
+            }
+            channel = openEmpty(copy);
+            assign(wanted, view);
+            BusyFiles.move(copy, file);
+            BusyFiles.delete(directory);
+            return channel;
+        } catch (IOException e) {
+            if (channel != null) {
+                channel.close();
+            }
+            BusyFiles.deleteIfExists(copy);
+            BusyFiles.deleteIfExists(directory);
+            throw e;
+        }
+    }
+
+    private static void copy(Path model, Path copy) throws IOException {
+        try {
+            Files.copy(model, copy, StandardCopyOption.COPY_ATTRIBUTES);
+        } catch (IOException e) {
+            // The model may be unreadable, and SMB mounts refuse to set a file's times. The mode can still be kept.
+            BusyFiles.deleteIfExists(copy);
+            PrivateFiles.createFile(copy);
+        }
+    }
+
+    private static FileChannel openEmpty(Path file) throws IOException {
+        return FileChannel.open(
+                file,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static void assign(PosixFileAttributes wanted, PosixFileAttributeView file) throws IOException {
+        try {
+            file.setGroup(wanted.group());
+            file.setOwner(wanted.owner());
+        } catch (FileSystemException notPermitted) {
+            // Only root can give a file away. A server must still be able to replace root's zoo.cfg.
+        }
+        if (!wanted.permissions().equals(file.readAttributes().permissions())) { // Some mounts refuse every chmod.
+            file.setPermissions(wanted.permissions());
+        }
+    }
+}

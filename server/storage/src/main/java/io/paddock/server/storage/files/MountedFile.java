@@ -1,0 +1,53 @@
+package io.paddock.server.storage.files;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** A text file that is mounted on its own, as by {@code docker run -v ./zoo.cfg:/conf/zoo.cfg}. Linux can neither delete it nor rename a file onto it. */
+public final class MountedFile {
+
+    private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
+
+    private MountedFile() {}
+
+    /** Follows links. */
+    public static boolean isMountPoint(Path path) throws IOException {
+        if (!Files.exists(path) || !Files.isReadable(MOUNTS)) {
+            return false;
+        }
+        String escaped = path.toRealPath()
+                .toString()
+                .replace("\\", "\\134")
+                .replace(" ", "\\040")
+                .replace("\t", "\\011")
+                .replace("\n", "\\012");
+        // Unlike readString, this accepts other mounts whose names are not UTF-8.
+        return new String(Files.readAllBytes(MOUNTS), StandardCharsets.UTF_8)
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .anyMatch(fields -> fields.length > 4 && fields[4].equals(escaped));
+    }
+
+    /**
+     * Writes in place. The file first grows by empty lines, so a full disk leaves the old text. One write then covers all of that text, so a killed
+     * process leaves no mixture. A power failure during that write can.
+     */
+    static void overwrite(Path file, byte[] text) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {
+            int oldLength = Math.toIntExact(out.length());
+            byte[] padded = new byte[Math.max(oldLength, text.length)];
+            Arrays.fill(padded, (byte) '\n');
+            out.seek(oldLength);
+            out.write(padded, 0, padded.length - oldLength);
+            System.arraycopy(text, 0, padded, 0, text.length);
+            out.seek(0);
+            out.write(padded);
+            out.setLength(text.length);
+            out.getFD().sync();
+        }
+    }
+}
