@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.common.Spelling;
 import io.paddock.common.TextFile;
 import io.paddock.server.config.ConfigResult.ListeningPort;
 import io.paddock.server.config.keys.Key;
@@ -11,7 +12,6 @@ import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
-import io.paddock.server.config.parse.Spelling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,10 @@
 package io.paddock.server.command;
 
+import io.paddock.common.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
@@ -23,11 +25,25 @@ final class Help {
             "status|access|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|completion"
                     + "|member|backup|take|list|verify|export|log|snapshot|dump|summary|compare";
 
-    private static final String DESTRUCTIVE_OPTIONS = "--(force|foreign|keep|keep-one|yes|apply|overwrite|delete.*)";
+    private static final String DESTRUCTIVE_OPTIONS =
+            "--(force|foreign|keep|keep-one|yes|apply|discard|fenced|overwrite|delete.*)";
 
     private Help() {}
 
-    static boolean maySuggest(String name) {
+    /** Returns the option or subcommand that a typo most likely means. Returns null if none is close, or if the closest is dangerous. */
+    static String suggestion(String typed, CommandLine command) {
+        Set<String> names = typed.startsWith("-")
+                ? command.getCommandSpec().optionsMap().keySet()
+                : command.getSubcommands().keySet();
+        String closest = names.stream()
+                .filter(name -> name.startsWith(typed))
+                .findFirst()
+                .orElseGet(() -> Spelling.closest(typed, names));
+        // Every short option is within one letter of every other.
+        return typed.length() > 2 && closest != null && maySuggest(closest) ? closest : null;
+    }
+
+    private static boolean maySuggest(String name) {
         return name.startsWith("-") ? !name.matches(DESTRUCTIVE_OPTIONS) : name.matches(HARMLESS_COMMANDS);
     }
 

@@ -202,11 +202,8 @@ public final class PaddockMain {
         String kind = word.startsWith("-")
                 ? "Unknown option "
                 : e.getCommandLine().getSubcommands().isEmpty() ? "Unexpected argument " : "Unknown command ";
-        List<String> similar = unmatched.getSuggestions();
-        return kind + word + "."
-                + (similar.isEmpty() || !Help.maySuggest(similar.get(0))
-                        ? ""
-                        : " Did you mean " + similar.get(0) + "?");
+        String similar = Help.suggestion(word, e.getCommandLine());
+        return kind + word + "." + (similar == null ? "" : " Did you mean " + similar + "?");
     }
 
     /** The message of these exceptions is only the file's name. */

@@ -75,6 +75,11 @@ class PaddockMainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             statsu                                   | Unknown command statsu. Did you mean status?
+            stauts                                   | Did you mean status?
+            stat                                     | Did you mean status?
+            strat                                    | Did you mean start?
+            status --jsno                            | Did you mean --json?
+            status -s 127.0.0.1:1 --timeout 0        | from 1 to 120 seconds
             help statsu                              | Unknown command statsu. Did you mean status?
             status --password=secret                 | Unknown option --password.
             status --password secret                 | Unknown option --password.
@@ -90,6 +95,20 @@ class PaddockMainTest {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).contains(message, " --help.").doesNotContain("secret");
+    }
+
+    @Test
+    void twoSwappedLettersNeverSuggestAnotherCommand() {
+        CommandLine parser = PaddockMain.parser();
+        for (String name : parser.getSubcommands().keySet()) {
+            for (int i = 1; i < name.length(); i++) {
+                String typo = name.substring(0, i - 1) + name.charAt(i) + name.charAt(i - 1) + name.substring(i + 1);
+                // The two names that differ by a final s are equally close to some typos.
+                assertThat(Help.suggestion(typo, parser))
+                        .as(typo)
+                        .isIn(null, name, name.replace("sessions", "session"));
+            }
+        }
     }
 
     @Test

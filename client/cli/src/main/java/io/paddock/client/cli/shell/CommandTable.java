@@ -1,6 +1,7 @@
 package io.paddock.client.cli.shell;
 
 import io.paddock.client.cli.command.Command;
+import io.paddock.common.Spelling;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
@@ -54,8 +55,8 @@ public final class CommandTable {
             }
         }
         String nearest = nearest(typed);
-        boolean similar =
-                nearest != null && (nearest.equalsIgnoreCase(typed) || 2 * distance(typed, nearest) <= typed.length());
+        boolean similar = nearest != null
+                && (nearest.equalsIgnoreCase(typed) || 2 * Spelling.distance(typed, nearest) <= typed.length());
         return similar ? nearest : null;
     }
 
@@ -64,30 +65,12 @@ public final class CommandTable {
         String nearest = null;
         int least = TYPOS_MAX + 1;
         for (String name : commands.keySet()) {
-            int typos = typed.equalsIgnoreCase(name) ? 0 : distance(typed, name);
+            int typos = typed.equalsIgnoreCase(name) ? 0 : Spelling.distance(typed, name);
             if (typos < least) {
                 nearest = name;
                 least = typos;
             }
         }
         return nearest;
-    }
-
-    /** How many letters to add, drop or replace. */
-    private static int distance(String a, String b) {
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int replaced = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[b.length()];
     }
 }
