@@ -3,9 +3,13 @@ package io.paddock.server.remote;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import java.util.regex.Pattern;
 
 /** Finds the client port of an ensemble's member, which its {@code server.N} line need not name. */
 public final class ClientAddresses {
+
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?i)localhost|\\[?(::|(0:){7})1]?|127(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}");
 
     private ClientAddresses() {}
 
@@ -36,7 +40,8 @@ public final class ClientAddresses {
         return peer.addresses().get(0).host();
     }
 
+    /** Accepts no other host name, because DNS must not decide where a password goes. */
     public static boolean isLoopback(String host) {
-        return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
+        return LOOPBACK.matcher(host).matches();
     }
 }

@@ -26,8 +26,10 @@ record ClientPortRoute(Server address, String kerberosHost, ClientSettings setti
         String advice =
                 "Authenticate as the user that zoo.cfg names in DigestAuthenticationProvider.superDigest (--user super),"
                         + " X509AuthenticationProvider.superUser or superUser (SASL).";
-        if (settings.withholdsPassword()) {
+        if (settings.withholdsPassword(address.host())) {
             advice = "The plaintext port " + address + " got no password, because the client settings say TLS.";
+        } else if (settings.hasPassword()) {
+            advice = ClientSettings.CHECK_PASSWORD + ".";
         }
         SaslInitiator sasl = null;
         byte[] token = null;
@@ -46,7 +48,7 @@ record ClientPortRoute(Server address, String kerberosHost, ClientSettings setti
                     AdminClient.RESPONSE_LIMIT.toMillis());
             connection.authenticate(sasl, token);
             String[] auth = settings.auth().split(" ", 2);
-            if (auth.length == 2 && !settings.withholdsPassword()) {
+            if (auth.length == 2 && !settings.withholdsPassword(address.host())) {
                 connection.authenticate(auth[0], auth[1].getBytes(StandardCharsets.UTF_8));
             }
             mayHaveRun = request.post();

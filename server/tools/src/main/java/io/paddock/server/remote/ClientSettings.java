@@ -2,6 +2,7 @@ package io.paddock.server.remote;
 
 import io.paddock.client.Client;
 import io.paddock.client.ClientBuilder;
+import io.paddock.client.ConnectString;
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
 import io.paddock.common.TextFile;
@@ -24,6 +25,11 @@ import java.util.function.Consumer;
  * @param wantsTls the user's own properties say TLS, whichever port these settings are for
  */
 public record ClientSettings(Properties properties, String auth, boolean wantsTls) {
+
+    /** The advice after a refusal, if the user has passed a password. A server takes a wrong digest password for another user's. */
+    public static final String CHECK_PASSWORD =
+            "The credentials that you passed are not sufficient. Check the user name and the password; a super user's must match"
+                    + " DigestAuthenticationProvider.superDigest on that server";
 
     private static final String SECURE = "zookeeper.client.secure";
     private static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);
@@ -57,8 +63,13 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         return new ClientSettings(changed, auth, wantsTls);
     }
 
-    public boolean withholdsPassword() {
-        return wantsTls && !usesTls() && !auth.isBlank();
+    /** A password may go to a plaintext port on the loopback interface, where it crosses no network. */
+    public boolean withholdsPassword(String host) {
+        return wantsTls && !usesTls() && hasPassword() && !ClientAddresses.isLoopback(host);
+    }
+
+    public boolean hasPassword() {
+        return !auth.isBlank();
     }
 
     /** @param checksName false to accept any trusted certificate */
@@ -97,7 +108,9 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         } catch (IllegalArgumentException e) { // The shell also continues without SASL.
             saslProblem.accept("The session does not use SASL: " + e.getMessage() + ".");
         }
-        if (!auth.isBlank() && !withholdsPassword()) {
+        if (hasPassword()
+                && ConnectString.parse(connectString).servers().stream()
+                        .noneMatch(server -> withholdsPassword(server.host()))) {
             String[] parts = auth.strip().split("\\s+", 2);
             if (parts.length < 2) {
                 throw new IOException("ZOO_AUTH needs a scheme and credentials, as in 'digest user:password'.");

@@ -29,7 +29,8 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
 
     /** For a URL that the user has not named. A local server without a plaintext port implies TLS for the other hosts. */
     static HttpRoute found(URI url, ClientSettings settings, boolean isLocal) {
-        boolean needsTls = settings.wantsTls() || (settings.usesTls() && !isLocal);
+        boolean isLoopback = url.getHost() != null && ClientAddresses.isLoopback(url.getHost());
+        boolean needsTls = !isLoopback && (settings.wantsTls() || (settings.usesTls() && !isLocal));
         return new HttpRoute(url, settings, isLocal, url.getScheme().equals("https") || !needsTls);
     }
 
@@ -66,10 +67,7 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
                             http.disconnect();
                         }
                     },
-                    sendsPassword || settings.auth().isEmpty()
-                            ? "The command needs all permissions on /; set for example ZOO_AUTH='digest super:password'"
-                            : "The AdminServer got no password, because the client settings say TLS. To send it unencrypted, name the URL "
-                                    + url);
+                    advice());
         } catch (IOException e) {
             String message = e instanceof SSLException
                     ? "TLS connection to " + url + " failed: " + TlsFailure.explanation(e, "server")
@@ -78,6 +76,16 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
                             + ". Check that the server runs, and that its log says \"Started AdminServer\"";
             throw request.post() ? new IOException(message, e) : new Unusable(message, e);
         }
+    }
+
+    private String advice() {
+        if (!settings.hasPassword()) {
+            return "The command needs all permissions on /; set for example ZOO_AUTH='digest super:password'";
+        }
+        return sendsPassword
+                ? "The command needs all permissions on /. " + ClientSettings.CHECK_PASSWORD + "."
+                : "The AdminServer got no password, because the client settings say TLS. To send it unencrypted, name the URL "
+                        + url;
     }
 
     /** Without credentials the caller is known by its address, which is enough while the root has its default ACL. */

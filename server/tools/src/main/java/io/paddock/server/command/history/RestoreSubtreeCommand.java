@@ -16,6 +16,7 @@ import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.remote.ClientSettings;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,8 +88,11 @@ public final class RestoreSubtreeCommand implements Subcommand {
             boolean refused = e.is(ErrorCode.NO_AUTH)
                     || e.is(ErrorCode.AUTH_FAILED)
                     || e.is(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+            String credentials = servers.settings(terminal).hasPassword()
+                    ? ClientSettings.CHECK_PASSWORD
+                    : "Authenticate as a super user";
             String advice = refused
-                    ? "Authenticate as a super user. For SASL, name the JAAS file in CLIENT_JVMFLAGS."
+                    ? credentials + ". For SASL, name the JAAS file in CLIENT_JVMFLAGS."
                     : "Run the command again; it skips what is already restored.";
             throw new IOException(e.getMessage() + ". " + advice, e);
         }

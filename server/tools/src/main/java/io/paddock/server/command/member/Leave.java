@@ -34,13 +34,13 @@ final class Leave extends MemberStep {
                 self.client() == null || (server.settings.wantsTls() && (self.secureClient() != null || isUnified));
         // The server's certificate need not name localhost.
         ClientSettings settings = server.settings.forPort(tls).with("zookeeper.ssl.hostnameVerification", false);
-        if (settings.withholdsPassword()) {
-            throw new IOException(
-                    "the client settings say TLS, but this server has no TLS port. To send the password in plaintext, set zookeeper.client.secure=false");
-        }
         ClientAddress port = tls && self.secureClient() != null ? self.secureClient() : self.client();
         Server address =
                 new Server(new Peer.Address(port.host(), 0, 0).isWildcard() ? "localhost" : port.host(), port.port());
+        if (settings.withholdsPassword(address.host())) {
+            throw new IOException(
+                    "the client settings say TLS, but this server has no TLS port. To send the password in plaintext, set zookeeper.client.secure=false");
+        }
         try (MemberSession session = MemberSession.open(address.toString(), settings, server.terminal)) {
             String why = session.whyNotServed();
             if (why != null) {

@@ -2,6 +2,7 @@ package io.paddock.server.command.member;
 
 import io.paddock.client.RefusedException;
 import io.paddock.common.AuthId;
+import io.paddock.server.remote.ClientSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -47,15 +48,17 @@ final class MemberCredentials {
         try {
             session.retrying(server -> server.setData("/zookeeper/config", new byte[0], Integer.MAX_VALUE));
         } catch (RefusedException.NoAuth e) {
-            throw new IOException(permissionDenied(), e);
+            throw new IOException(permissionDenied(session.hasPassword()), e);
         } catch (RefusedException.BadVersion permitted) {
             // The expected response.
         }
     }
 
-    static String permissionDenied() {
+    static String permissionDenied(boolean hasPassword) {
         return "permission denied: changing the membership needs a super user or write permission on /zookeeper/config."
-                + " Set ZOO_AUTH='digest super:password' if the servers have " + SUPER_DIGEST
+                + (hasPassword
+                        ? " " + ClientSettings.CHECK_PASSWORD
+                        : " Set ZOO_AUTH='digest super:password' if the servers have " + SUPER_DIGEST)
                 + ". With Kerberos or TLS, use the principal in superUser or the certificate in X509AuthenticationProvider.superUser";
     }
 

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A session that reads and changes the membership. */
-record MemberSession(Client client) implements AutoCloseable {
+record MemberSession(Client client, boolean hasPassword) implements AutoCloseable {
 
     static final Duration REACHED_WITHIN = Duration.ofSeconds(20);
 
@@ -40,18 +40,22 @@ record MemberSession(Client client) implements AutoCloseable {
     }
 
     /** The timeouts outlast the election that a change may cause. */
-    static MemberSession open(ClientBuilder builder) {
-        return new MemberSession(builder.sessionTimeout(Duration.ofSeconds(30))
-                .connectionWait(REACHED_WITHIN)
-                .open());
+    static MemberSession open(ClientBuilder builder, ClientSettings settings) {
+        return new MemberSession(
+                builder.sessionTimeout(Duration.ofSeconds(30))
+                        .connectionWait(REACHED_WITHIN)
+                        .open(),
+                settings.hasPassword());
     }
 
     /** Uses TLS and SASL, but not {@code ZOO_AUTH}. A JAAS file may be meant for other programs, so a refused SASL authentication is left out. */
     static MemberSession open(String servers, ClientSettings settings, Terminal terminal)
             throws IOException, InterruptedException {
         String warning = "Continuing without SASL authentication at " + servers + ": ";
-        MemberSession session = open(new ClientSettings(settings.properties(), "", settings.wantsTls())
-                .builder(servers, why -> terminal.note(warning + why)));
+        MemberSession session = open(
+                new ClientSettings(settings.properties(), "", settings.wantsTls())
+                        .builder(servers, why -> terminal.note(warning + why)),
+                settings);
         String why = settings.usesSasl() ? session.whyNotServed() : null;
         if (why == null || !session.client.isEnded()) {
             return session;
@@ -123,10 +127,10 @@ record MemberSession(Client client) implements AutoCloseable {
         }
     }
 
-    private static String reasonOf(RefusedException refusal, BlockingClient server, Reconfiguration change)
+    private String reasonOf(RefusedException refusal, BlockingClient server, Reconfiguration change)
             throws InterruptedException {
         if (refusal.is(ErrorCode.NO_AUTH)) {
-            return MemberCredentials.permissionDenied();
+            return MemberCredentials.permissionDenied(hasPassword);
         } else if (refusal.is(ErrorCode.RECONFIG_DISABLED)) {
             return "dynamic reconfiguration is disabled. Set reconfigEnabled=true on all members, and restart them one at a time";
         } else if (refusal.is(ErrorCode.NEW_CONFIG_NO_QUORUM)) {

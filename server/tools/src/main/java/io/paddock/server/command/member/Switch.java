@@ -54,7 +54,7 @@ final class Switch implements Subcommand {
         SwitchPlan plan = SwitchPlan.of(current, groups == null ? List.of(String.join(",", voters)) : groups);
         List<Long> needed = plan.target().voters();
         String outcome = "Nothing was changed.";
-        try (MemberSession session = MemberSession.open(servers.sessionBuilder(terminal))) {
+        try (MemberSession session = MemberSession.open(servers.sessionBuilder(terminal), servers.settings(terminal))) {
             MemberCredentials.requireReconfigPermission(session);
             current = await(current, needed, terminal);
             for (Ensemble next : plan.steps()) {

@@ -112,12 +112,16 @@ public final class ServerOptions extends ClientOptions {
                 .filter(Objects::nonNull)
                 .toList();
         boolean movesToTls = settings.wantsTls() && !settings.usesTls() && !secure.isEmpty();
-        if (!movesToTls && settings.withholdsPassword()) {
+        List<Server> all = movesToTls
+                ? secure
+                : serving.stream()
+                        .map(Member::address)
+                        .filter(address -> !settings.withholdsPassword(address.host()))
+                        .toList();
+        if (all.isEmpty()) {
             throw new IOException(
                     "The client settings say TLS, so the password cannot go to a plaintext port. Pass a TLS port to --server.");
         }
-        List<Server> all =
-                movesToTls ? secure : serving.stream().map(Member::address).toList();
         // Certificates and Kerberos principals rarely name localhost.
         boolean usesLocalhost = isNamed() || (!movesToTls && JaasSection.file() == null);
         List<Server> named = all.stream()

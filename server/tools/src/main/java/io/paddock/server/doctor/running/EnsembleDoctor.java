@@ -168,7 +168,7 @@ public final class EnsembleDoctor {
                 .callbackExecutor(Runnable::run)
                 .open()) {
             new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
-                    .run(target.chroot().isEmpty() ? "/" : target.chroot(), settings.usesSasl(), report);
+                    .run(target.chroot().isEmpty() ? "/" : target.chroot(), settings, report);
         }
         boolean hasPolicy = serving.stream()
                 .map(each -> each.member().peer().policy())

@@ -7,6 +7,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
+import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.storage.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -85,7 +86,7 @@ final class TreeScan {
         return (int) Math.min(1 << 30, HeapBudget.SHARES.heapBytes() / 8);
     }
 
-    void run(String from, boolean usesSasl, Report report) throws InterruptedException {
+    void run(String from, ClientSettings settings, Report report) throws InterruptedException {
         root = from;
         try {
             Optional<Stat> stat = client.blocking().await(client.exists(root));
@@ -98,12 +99,16 @@ final class TreeScan {
         } catch (ClientException e) {
             if (e.is(ErrorCode.NO_AUTH)) {
                 denied.add(root);
-            } else if (e.is(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) || (e.is(ErrorCode.AUTH_FAILED) && !usesSasl)) {
+            } else if (e.is(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH)
+                    || (e.is(ErrorCode.AUTH_FAILED) && !settings.usesSasl())) {
                 report.skip(
                         Check.ZNODES,
                         root,
                         "These credentials cannot open a session: " + e.reason() + ".",
-                        "For SASL or Kerberos, add -Djava.security.auth.login.config=FILE to CLIENT_JVMFLAGS. For another scheme, set ZOO_AUTH.");
+                        "For SASL or Kerberos, add -Djava.security.auth.login.config=FILE to CLIENT_JVMFLAGS. "
+                                + (settings.hasPassword()
+                                        ? "The servers do not accept the scheme that you passed."
+                                        : "For another scheme, set ZOO_AUTH."));
             } else {
                 report.warning(
                         Check.ZNODES,
@@ -117,7 +122,9 @@ final class TreeScan {
                     Check.ZNODES,
                     denied,
                     "These credentials may not read these znodes, so their subtrees were not scanned.",
-                    "Authenticate as a super user: by its certificate, its JAAS file, or ZOO_AUTH='digest super:PASSWORD'.");
+                    settings.hasPassword()
+                            ? ClientSettings.CHECK_PASSWORD + "."
+                            : "Authenticate as a super user: by its certificate, its JAAS file, or ZOO_AUTH='digest super:PASSWORD'.");
         }
         if (tooLong.count > 0) {
             report.skip(

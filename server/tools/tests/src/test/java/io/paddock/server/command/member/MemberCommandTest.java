@@ -106,6 +106,10 @@ class MemberCommandTest {
         Host second = new Host("");
         assertThat(second.refused("join " + first)).contains("permission denied", "Set ZOO_AUTH");
         assertThat(second.data).as("nothing was started").doesNotExist();
+        second.environment.put("ZOO_AUTH", "digest super:wrong");
+        assertThat(second.refused("join " + first))
+                .contains("Check the user name and the password")
+                .doesNotContain("ZOO_AUTH");
         second.environment.put("ZOO_AUTH", "digest super:pw");
         assertThat(second.join(Exit.OK, first.toString()))
                 .contains("Server 2 is a member:")

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -213,7 +214,7 @@ class ClientPortCommandsTest {
     }
 
     @Test
-    void withTlsSettingsOnlyAnHttpUrlGetsAPasswordInClear() throws Exception {
+    void withTlsSettingsOnlyLoopbackOrAnHttpUrlGetsAPasswordInClear() throws Exception {
         tls();
         startWithAdminServer();
         try (Client client = Client.open("localhost:" + port)) {
@@ -221,7 +222,17 @@ class ClientPortCommandsTest {
         }
         String settings = certificate("app");
 
-        assertThat(paddock(SUPER, "sessions", settings)).startsWith("1 ").contains("got no password");
+        assertThat(paddock(SUPER, "sessions", settings)).startsWith("0 ");
+        assertThat(paddock(SUPER, "drain", settings)).startsWith("0 ");
+        assertThat(paddock("digest super:wrong", "drain", settings))
+                .startsWith("1 ")
+                .contains("Check the user name and the password")
+                .doesNotContain("ZOO_AUTH", "--user");
+        // This spelling of the address is not recognized as loopback, so it stands for another host.
+        Files.writeString(
+                config,
+                "clientPortAddress=::ffff:127.0.0.1\nadmin.serverAddress=::ffff:127.0.0.1\n",
+                StandardOpenOption.APPEND);
         assertThat(paddock(SUPER, "drain", settings)).startsWith("1 ").contains("got no password");
         assertThat(paddock(SUPER, "drain", settings, "--server=http://127.0.0.1:" + adminPort))
                 .startsWith("0 ");
