@@ -51,6 +51,29 @@ class PolicyScenarioTest {
     }
 
     @Test
+    void afterACleanAuditEnforcementChangesNoAnswer() {
+        long first = Long.getLong("seed", 1);
+        for (long seed = first; seed < first + Long.getLong("seeds", 3); seed++) {
+            AuditTwins twins = new AuditTwins(seed);
+            IntStream.range(0, 100).forEach(episode -> twins.runEpisode());
+            assertThat(twins.cleanEpisodes()).as("-Dseed=%d", seed).isBetween(20, 80);
+        }
+    }
+
+    @Test
+    void anIdleClientGetsItsEventOnceAMistakeIsCorrected() {
+        a.send(new GetData(LENT, true));
+        tenants.revoke();
+        tenants.operator.send(TenantRequests.set(LENT));
+        tenants.settle();
+        tenants.reload(true, "", 1);
+        a.expect(Set.of(), Set.of(TenantStage.LENT));
+        stage.pass(500);
+
+        assertThat(a.events).containsExactly("NODE_DATA_CHANGED " + LENT);
+    }
+
+    @Test
     void noRequestReachesBeyondItsGrants() {
         for (Path path : TenantStage.PATHS) {
             tryEverything(path);

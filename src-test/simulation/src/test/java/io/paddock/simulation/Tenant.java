@@ -42,6 +42,9 @@ final class Tenant implements SimSocket.Client {
     private record Sent(int xid, ClientRequest body, String kind, Path path) {}
 
     final List<String> events = new ArrayList<>();
+    /** The error code, and the body in hexadecimal digits. */
+    String lastResponse;
+
     private final SimWorld world;
     private final Luck luck;
     private final AuthId identity;
@@ -180,8 +183,9 @@ final class Tenant implements SimSocket.Client {
         require(header.xid() == request.xid || op == OpCode.PING, "C1", "gets a response out of order");
         require(header.zxid() >= seenZxid || op == OpCode.AUTH, "C5", "sees the zxid go back");
         seenZxid = Math.max(seenZxid, header.zxid());
+        String response = header.err() + " " + HexFormat.of().formatHex(body);
+        lastResponse = response;
         if (request.path != null && isForeign(request.path)) {
-            String response = header.err() + " " + HexFormat.of().formatHex(body);
             require(
                     foreignResponses
                             .computeIfAbsent(request.kind, first -> response)

@@ -70,6 +70,10 @@ final class TenantStage {
         String text = "mode enforce\ngrant /apps/a ip:10.0.0.0/24 cdrwa\ngrant /apps/ab digest:"
                 + Caller.digest("b:1").id() + " cdrwa\n" + (lent ? "grant " + LENT + " ip:10.0.0.1 cdrwa\n" : "") + more
                 + "\nend";
+        install(text, sids);
+    }
+
+    void install(String text, long... sids) {
         for (long sid : sids) {
             world.workload().usePolicy(sid, PolicyParser.parse(text, new AccessRules(AuthOptions.DEFAULT)));
         }

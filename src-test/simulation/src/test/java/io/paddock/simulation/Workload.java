@@ -42,6 +42,7 @@ final class Workload {
     private SessionScope sessionScope = SessionScope.GLOBAL;
     private boolean disturbed;
     private final Map<Long, Policy> policies = new TreeMap<>();
+    private final List<PolicyGuard> guards = new ArrayList<>();
 
     /**
      * The end of a session that nobody asked for.
@@ -78,13 +79,20 @@ final class Workload {
 
     /** Returns null for a server without an access policy. */
     PolicyGuard newPolicyGuard(long sid) {
-        return policies.containsKey(sid)
-                ? new PolicyGuard(
-                        () -> policies.get(sid),
-                        new AuthPackets(AuthOptions.DEFAULT),
-                        16 << 10,
-                        (who, action, path, first) -> {})
-                : null;
+        if (!policies.containsKey(sid)) {
+            return null;
+        }
+        PolicyGuard guard = new PolicyGuard(
+                () -> policies.get(sid),
+                new AuthPackets(AuthOptions.DEFAULT),
+                16 << 10,
+                (who, action, path, first) -> {});
+        guards.add(guard);
+        return guard;
+    }
+
+    List<PolicyGuard.Report> policyReports() {
+        return guards.stream().map(PolicyGuard::report).toList();
     }
 
     SessionScope sessionScope() {

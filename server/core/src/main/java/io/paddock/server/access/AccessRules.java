@@ -118,6 +118,12 @@ public final class AccessRules implements AclRules {
         return isValid;
     }
 
+    /** Returns why no client can have this valid identity, or null. The text contains no secret. */
+    public String mistakeIn(AuthId id) {
+        Scheme scheme = schemes.find(id.scheme());
+        return scheme == null ? null : scheme.mistakeIn(id.id());
+    }
+
     private boolean isValidInItsScheme(AuthId id) {
         if (id.scheme() == null) {
             return false;

@@ -76,6 +76,16 @@ final class DigestScheme implements Scheme {
     }
 
     @Override
+    public String mistakeIn(String id) {
+        String given = id.substring(id.indexOf(':') + 1);
+        String sample = hash(new byte[0]);
+        return given.length() == sample.length() && given.indexOf('=') == sample.indexOf('=')
+                ? null
+                : "the text after the user is not a " + algorithm
+                        + " hash; write the hash as in an ACL, and not the password";
+    }
+
+    @Override
     public boolean has(AuthId identity) {
         return identity.scheme().equals(NAME) || isFurther(identity);
     }

@@ -11,6 +11,11 @@ interface Scheme {
     /** May this be the id of an ACL entry? Never null. */
     boolean isValid(String id);
 
+    /** Returns why no client can have this valid ID, or null. The text contains no secret. */
+    default String mistakeIn(String id) {
+        return null;
+    }
+
     /** Is this identity of a connection one of this scheme? */
     default boolean has(AuthId identity) {
         return identity.scheme().equals(name());

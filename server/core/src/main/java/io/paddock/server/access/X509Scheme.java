@@ -30,6 +30,12 @@ record X509Scheme(boolean subjects, String superUser) implements Scheme {
     }
 
     @Override
+    public String mistakeIn(String id) {
+        String spelling = subjects ? new X500Principal(id).getName() : id;
+        return spelling.equals(id) ? null : "no certificate has a subject with this spelling; write x509:" + spelling;
+    }
+
+    @Override
     public boolean matches(String own, String id) {
         return own.equals(id) || own.equals(superUser);
     }

@@ -145,7 +145,16 @@ public final class Grants {
         if (op instanceof Create) {
             return !isSequential(op) && allows(Action.EXISTS, op.path());
         }
-        return (op instanceof Delete || op instanceof TryRemove) && (permissions(pathOf(op), false) & ANCESTOR) != 0;
+        return (op instanceof Delete || op instanceof TryRemove) && isAboveAGrant(pathOf(op));
+    }
+
+    private boolean isAboveAGrant(Path path) {
+        return (permissions(path, false) & ANCESTOR) != 0;
+    }
+
+    /** Whether an event without a grant only comes from a recursive watch above the grants. A client that watches there cannot expect it. */
+    public boolean isForeignEvent(Path path, Path watched) {
+        return !watched.equals(path) && isAboveAGrant(watched);
     }
 
     public boolean isSameAs(Grants other) {

@@ -22,9 +22,8 @@ public final class Policy {
         /** Omits the hash of a password. */
         @Override
         public String toString() {
-            AuthId shown = AccessRules.mask(new Acl(permissions, identity)).id();
-            return "grant " + PolicyParser.quote(prefix.toString()) + " "
-                    + PolicyParser.quote(shown.scheme() + ":" + shown.id()) + " " + PolicyParser.letters(permissions);
+            return "grant " + PolicyParser.quote(prefix.toString()) + " " + PolicyParser.quote(withoutHash(identity))
+                    + " " + PolicyParser.letters(permissions);
         }
     }
 
@@ -36,17 +35,28 @@ public final class Policy {
     private final boolean enforced;
     private final List<AuthId> networks;
     private final List<Rule> rules;
+    private final List<AuthId> audited;
+    private final List<String> warnings;
     private final AccessRules schemes;
     private final Map<AuthId, PathNode> tries = new LinkedHashMap<>();
     private final String fingerprint;
 
-    Policy(boolean enforced, List<AuthId> networks, List<Rule> rules, AccessRules schemes) {
+    Policy(
+            boolean enforced,
+            List<AuthId> networks,
+            List<Rule> rules,
+            List<AuthId> audited,
+            List<String> warnings,
+            AccessRules schemes) {
         this.enforced = enforced;
         this.networks = List.copyOf(networks);
         this.rules = List.copyOf(rules);
+        this.audited = List.copyOf(audited);
+        this.warnings = List.copyOf(warnings);
         this.schemes = schemes;
         Set<String> lines = new TreeSet<>();
         networks.forEach(network -> lines.add(network.id()));
+        audited.forEach(identity -> lines.add("audit " + identity.scheme() + ":" + identity.id()));
         for (Rule rule : rules) {
             Grants.add(tries.computeIfAbsent(rule.identity, first -> new PathNode()), rule.prefix, rule.permissions);
             lines.add(rule + " " + rule.identity.id());
@@ -64,11 +74,45 @@ public final class Policy {
         return enforced;
     }
 
+    /** Returns false in audit mode, and for a client that an {@code audit} line names. */
+    boolean isEnforcedFor(List<AuthId> identities) {
+        return enforced && audited.stream().noneMatch(identity -> schemes.names(identity, counted(identities)));
+    }
+
+    private static List<AuthId> counted(List<AuthId> identities) {
+        return identities.subList(0, Math.min(identities.size(), IDENTITIES_MAX));
+    }
+
+    /** Returns {@code SCHEME:ID}, with {@code x} in place of the hash of a password. */
+    public static String withoutHash(AuthId identity) {
+        return identity.scheme() + ":"
+                + AccessRules.mask(new Acl(Acl.READ, identity)).id().id();
+    }
+
+    public List<AuthId> networks() {
+        return networks;
+    }
+
+    /** The identities of the {@code audit} lines. */
+    public List<AuthId> audited() {
+        return audited;
+    }
+
+    /** Names the lines that load, but probably do not match what their author meant. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** Whether this identity is valid in a grant, although no client can have it. */
+    public boolean neverMatches(AuthId identity) {
+        return schemes.isValid(identity) && schemes.mistakeIn(identity) != null;
+    }
+
     public String mode() {
         return enforced ? "enforce" : "audit";
     }
 
-    /** Covers the grants and the networks, but not their order, the mode, or the layout of the file. */
+    /** Covers the grants, the networks and the audited identities, but not their order, the mode, or the layout of the file. */
     public String fingerprint() {
         return fingerprint;
     }
@@ -87,7 +131,7 @@ public final class Policy {
         if (Identities.isSuper(identities)) {
             return Grants.ALL;
         }
-        List<AuthId> first = identities.subList(0, Math.min(identities.size(), IDENTITIES_MAX));
+        List<AuthId> first = counted(identities);
         return new Grants(tries.entrySet().stream()
                 .filter(entry -> schemes.names(entry.getKey(), first))
                 .map(Map.Entry::getValue)

@@ -6,18 +6,36 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.access.AuthPackets;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Applies the server's current policy for one event loop, and observes its clients. It outlives the loop's shards. Owned by that loop. */
 public final class PolicyGuard {
     /** Counts and logs what the policy refuses, or would refuse in audit mode. */
     public interface Listener {
-        void onRefused(List<String> identities, Action action, Path path, boolean firstOfItsKind);
+        void onRefused(Subject client, Action action, Path path, boolean firstOfItsKind);
     }
 
-    /** {@code used} has all attempts in audit mode since the start, and {@code refused} those that the current grants have refused. */
-    public record Report(Observations.Table used, Observations.Table refused) {}
+    /**
+     * What a guard has observed.
+     *
+     * @param used all attempts of audited clients since the start
+     * @param refused the attempts whose answers the current grants have changed, or would have changed
+     * @param filtered the clients whose answers lack only what concerns others: events of a recursive watch, or metrics
+     * @param started the clients that were audited from the first request of a session
+     */
+    public record Report(
+            Observations.Table used,
+            Observations.Table refused,
+            Observations.Table filtered,
+            List<List<String>> started) {}
+
+    /** The table of filtered answers has no paths, so it gets this fraction of another table's memory. */
+    private static final int FILTERED_DIVISOR = 8;
 
     private static final int NAMES_MAX = 8;
     private static final int NAME_CHARS_MAX = 512;
@@ -28,7 +46,11 @@ public final class PolicyGuard {
     private final Listener listener;
     private final long tableBytesMax;
     private final Observations used;
+    /** Has only clients of {@link #used}, which bounds it. */
+    private final Set<List<String>> started = new LinkedHashSet<>();
+
     private Observations refused;
+    private Observations filtered;
     private Policy policy;
 
     public PolicyGuard(Supplier<Policy> source, AuthPackets packets, long bytesMax, Listener listener) {
@@ -37,14 +59,21 @@ public final class PolicyGuard {
         this.listener = listener;
         this.tableBytesMax = bytesMax / 2;
         this.used = new Observations(tableBytesMax);
-        this.refused = new Observations(tableBytesMax);
         this.policy = source.get();
+        clearRefusals();
+    }
+
+    private void clearRefusals() {
+        filtered = new Observations(tableBytesMax / FILTERED_DIVISOR);
+        refused = new Observations(tableBytesMax - tableBytesMax / FILTERED_DIVISOR);
     }
 
     public Policy policy() {
         Policy current = source.get();
         if (!current.equals(policy)) {
-            refused = current.fingerprint().equals(policy.fingerprint()) ? refused : new Observations(tableBytesMax);
+            if (!current.fingerprint().equals(policy.fingerprint())) {
+                clearRefusals();
+            }
             policy = current;
         }
         return current;
@@ -56,7 +85,7 @@ public final class PolicyGuard {
         Policy current = policy();
         return known != null && known.policy == current && known.identities == identities
                 ? known
-                : new Subject(current, identities, names(identities));
+                : new Subject(current, identities, names(identities), known);
     }
 
     private List<String> names(List<AuthId> identities) {
@@ -83,7 +112,7 @@ public final class PolicyGuard {
         if (!allowed && !client.grants.tolerates(op)) {
             recordRefusal(client, action, Grants.pathOf(op), Grants.isSequential(op));
         }
-        return allowed || !client.policy.isEnforced();
+        return allowed || !client.isEnforced;
     }
 
     /** The same for an action that is no request. */
@@ -92,8 +121,36 @@ public final class PolicyGuard {
         return client.grants.allows(action, path) || passesWithoutGrant(client, action, path);
     }
 
-    public boolean checkEvent(Subject client, WatchEventType type, Path path) {
-        return client.grants.allowsEvent(type, path) || passesWithoutGrant(client, Action.EVENT, path);
+    /** {@code watched} is the deepest path whose watch has caused the event. */
+    public boolean checkEvent(Subject client, WatchEventType type, Path path, Path watched) {
+        if (client.grants.allowsEvent(type, path)) {
+            return true;
+        } else if (!client.grants.isForeignEvent(path, watched)) {
+            return passesWithoutGrant(client, Action.EVENT, path);
+        }
+        onFiltered(client, Action.EVENT);
+        listener.onRefused(client, Action.EVENT, path, false);
+        return !client.isEnforced;
+    }
+
+    /** An answer lacks, or would lack, only what concerns other clients. */
+    public void onFiltered(Subject client, Action action) {
+        filtered.record(filtered.trieOf(client.names), action, Path.ROOT, false);
+    }
+
+    /** An audited client has got an answer that would differ under enforcement, for lack of this action's grant. */
+    public void onAnswerWouldChange(Subject client, Action action, Path path) {
+        recordRefusal(client, action, path, false);
+    }
+
+    /** Call after checking a request on the connection that has created its session. */
+    public void onRequestOfNewSession(Subject client) {
+        if (client.used != null
+                && !client.isStartRecorded
+                && client.initiallyEnforced().isUnrestricted()) {
+            client.isStartRecorded = true;
+            started.add(client.names);
+        }
     }
 
     public boolean checkNetwork(List<AuthId> identities) {
@@ -109,11 +166,11 @@ public final class PolicyGuard {
 
     private boolean passesWithoutGrant(Subject client, Action action, Path path) {
         recordRefusal(client, action, path, false);
-        return !client.policy.isEnforced();
+        return !client.isEnforced(action);
     }
 
     private void recordUse(Subject client, Action action, Path path, boolean sequential) {
-        if (!client.policy.isEnforced() && !client.grants.isUnrestricted() && !Grants.isPublic(action, path)) {
+        if (client.isAudited() && !Grants.isPublic(action, path)) {
             if (client.used == null) {
                 client.used = used.trieOf(client.names);
             }
@@ -123,11 +180,32 @@ public final class PolicyGuard {
 
     private void recordRefusal(Subject client, Action action, Path path, boolean sequential) {
         boolean first = refused.record(refused.trieOf(client.names), action, path, sequential);
-        listener.onRefused(client.names, action, path, first);
+        listener.onRefused(client, action, path, first);
     }
 
     public Report report() {
         policy(); // An idle loop has not seen the last reload.
-        return new Report(used.table(), refused.table());
+        return new Report(used.table(), refused.table(), filtered.table(), List.copyOf(started));
+    }
+
+    /**
+     * Reports the ephemeral znodes of these sessions as creates. An application that was started earlier may send nothing but pings, and creates them
+     * again at its next start. Any thread.
+     */
+    public static Report reportEphemerals(
+            Map<Long, Subject> owners, Map<Long, ? extends Collection<String>> ephemerals, long bytesMax) {
+        Observations used = new Observations(bytesMax / 2);
+        Observations refused = new Observations(bytesMax / 2);
+        ephemerals.forEach((session, paths) -> {
+            Subject owner = owners.get(session);
+            for (String text : owner == null ? List.<String>of() : paths) {
+                Path path = Path.of(text);
+                used.record(used.trieOf(owner.names), Action.CREATE, path, false);
+                if (!owner.grants.allows(Action.CREATE, path)) {
+                    refused.record(refused.trieOf(owner.names), Action.CREATE, path, false);
+                }
+            }
+        });
+        return new Report(used.table(), refused.table(), new Observations.Table(List.of(), false), List.of());
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  * network 10.0.0.0/8 127.0.0.1       # optional
  * grant /kafka ip:10.0.1.0/24 cdrwa
  * grant /solr "x509:CN=solr,O=My Shop" r
+ * audit x509:CN=next                 # optional: only observe this client
  * end
  * </pre>
  *
@@ -30,11 +31,18 @@ public final class PolicyParser {
     private static final int[] BITS = {Acl.CREATE, Acl.DELETE, Acl.READ, Acl.WRITE, Acl.ADMIN};
     private static final Pattern END = Pattern.compile("(?i)\\h*+end(\\h++(#.*)?)?");
     private static final Pattern DIGEST = Pattern.compile("[^:]*:[A-Za-z0-9+/]{22,}={0,2}");
+    private static final Pattern PATH_PATTERN = Pattern.compile("[*?,]|\\[[^\\[]*]|\\{[^{]*}");
+    /** A wildcard certificate really has a name such as {@code *.example.com}. */
+    private static final Pattern IDENTITY_PATTERN = Pattern.compile("\\*(?!\\.)");
+
     private static final int SHOWN_CHARS_MAX = 100;
 
     private final AccessRules schemes;
     private final List<AuthId> networks = new ArrayList<>();
     private final List<Policy.Rule> rules = new ArrayList<>();
+    private final List<AuthId> audited = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private int loopbackLine;
     private String mode;
     private boolean ended;
     private int line;
@@ -46,12 +54,21 @@ public final class PolicyParser {
     /** Throws {@link InvalidPolicy} with the line and cause of the first mistake. */
     public static Policy parse(String text, AccessRules schemes) {
         PolicyParser parser = new PolicyParser(schemes);
-        if (text.lines().noneMatch(END.asMatchPredicate())) {
+        if (text.lines().noneMatch(PolicyParser::isEnd)) {
             parser.line = (int) Math.max(1, text.lines().count());
             throw parser.invalid("the file is empty or half-written; its last line must be \"end\"");
         }
         text.lines().forEachOrdered(parser::readLine);
-        return new Policy(parser.mode.equals("enforce"), parser.networks, parser.rules, schemes);
+        if (parser.loopbackLine > 0 && parser.networks.stream().noneMatch(each -> parser.contains(each, "::1"))) {
+            parser.line = parser.loopbackLine;
+            parser.warn("the networks have 127.0.0.1 but not ::1, so probes of localhost can fail; add ::1");
+        }
+        return new Policy(
+                parser.mode.equals("enforce"), parser.networks, parser.rules, parser.audited, parser.warnings, schemes);
+    }
+
+    public static boolean isEnd(String line) {
+        return END.matcher(line).matches();
     }
 
     /** Returns a path or an identity as one field of a line. */
@@ -84,7 +101,15 @@ public final class PolicyParser {
             }
             case "network" -> {
                 require(!values.isEmpty(), "the network is missing; expected for example network 10.0.0.0/8");
-                values.forEach(value -> networks.add(network(value)));
+                for (String value : values) {
+                    AuthId network = network(value);
+                    networks.add(network);
+                    loopbackLine = contains(network, "127.0.0.1") ? line : loopbackLine;
+                }
+            }
+            case "audit" -> {
+                require(!values.isEmpty(), "the identity is missing; expected for example audit ip:10.0.0.5");
+                values.forEach(value -> audited.add(identity(value)));
             }
             case "grant" -> {
                 require(
@@ -100,7 +125,7 @@ public final class PolicyParser {
             }
             default ->
                 throw invalid(shown(fields.get(0))
-                        + " is not a keyword; expected mode, network, grant or end, and then a space");
+                        + " is not a keyword; expected mode, network, grant, audit or end, and then a space");
         }
     }
 
@@ -144,7 +169,14 @@ public final class PolicyParser {
                 !path.toString().endsWith("*"),
                 text,
                 "ends with a wildcard; name the znode, because a grant covers its whole subtree");
+        if (PATH_PATTERN.matcher(text).find()) {
+            warn(shown(text) + " matches only a znode with exactly this name; for several paths, write one grant each");
+        }
         return path;
+    }
+
+    private boolean contains(AuthId network, String address) {
+        return schemes.names(network, List.of(new AuthId("ip", address)));
     }
 
     private AuthId network(String text) {
@@ -167,6 +199,12 @@ public final class PolicyParser {
                 schemes.isValid(identity),
                 text,
                 "is not valid in an ACL on this server; check the ID, and that the scheme is enabled");
+        String mistake = schemes.mistakeIn(identity);
+        if (mistake != null) {
+            warn("the identity never matches, because " + mistake);
+        } else if (IDENTITY_PATTERN.matcher(text).find()) {
+            warn("* is not a wildcard in an identity; write one line for each identity");
+        }
         return identity;
     }
 
@@ -199,6 +237,11 @@ public final class PolicyParser {
         if (!condition) {
             throw invalid(shown(field) + " " + cause);
         }
+    }
+
+    /** Such a line grants less than its author meant. It is no error, because a server that has started with the file must start again. */
+    private void warn(String cause) {
+        warnings.add("line " + line + ": " + cause);
     }
 
     private InvalidPolicy invalid(String cause) {

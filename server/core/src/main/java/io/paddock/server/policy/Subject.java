@@ -1,9 +1,11 @@
 package io.paddock.server.policy;
 
 import io.paddock.common.AuthId;
+import io.paddock.common.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** A connection's identities under one policy. Authentication and reloads replace it. Owned by its {@link PolicyGuard}. */
+/** A connection's identities under one policy. Authentication and reloads replace it. Owned by its {@link PolicyGuard}, but any thread may call its methods. */
 public final class Subject {
     final Policy policy;
     final List<AuthId> identities;
@@ -11,18 +13,63 @@ public final class Subject {
     final List<String> names;
 
     final Grants grants;
+    final boolean isEnforced;
     /** The client's trie among the observations of use; null until it is needed. */
     PathNode used;
 
-    Subject(Policy policy, List<AuthId> identities, List<String> names) {
+    boolean isStartRecorded;
+
+    private final boolean reloaded;
+    private final Grants initial;
+
+    /** {@code previous} is the connection's last subject, or null. */
+    Subject(Policy policy, List<AuthId> identities, List<String> names, Subject previous) {
         this.policy = policy;
         this.identities = identities;
         this.names = names;
         this.grants = policy.grantsOf(identities);
+        this.isEnforced = policy.isEnforcedFor(identities);
+        this.reloaded = previous != null && (previous.reloaded || !previous.policy.equals(policy));
+        this.initial = reloaded ? previous.initial : enforced();
     }
 
     /** The grants that restrict the client, which in audit mode is nothing. */
     public Grants enforced() {
-        return policy.isEnforced() ? grants : Grants.ALL;
+        return isEnforced ? grants : Grants.ALL;
+    }
+
+    /** An {@code audit} line opens neither other networks nor the commands for the whole tree. */
+    public boolean isEnforced(Action action) {
+        boolean concernsServer = action == Action.CONNECT || action == Action.OPERATE || action == Action.LIST_PATHS;
+        return concernsServer ? policy.isEnforced() : isEnforced;
+    }
+
+    /** The grants that restrict the client once the policy is enforced. */
+    public Grants granted() {
+        return grants;
+    }
+
+    /** The grants that restricted the client before the first reload during its connection. */
+    public Grants initiallyEnforced() {
+        return initial;
+    }
+
+    /** Whether the policy only observes a client that it could restrict. */
+    public boolean isAudited() {
+        return !isEnforced && !grants.isUnrestricted();
+    }
+
+    public List<String> names() {
+        return names;
+    }
+
+    /** Whether a reload lets the client read a subtree that the earlier subject's policy has denied to the same identities. */
+    public boolean readsMoreThanUnder(Subject earlier) {
+        if (policy.equals(earlier.policy) || !earlier.policy.isEnforcedFor(identities)) {
+            return false;
+        }
+        Grants before = earlier.policy.grantsOf(identities);
+        return Stream.concat(Stream.of(Path.ROOT), policy.rules().stream().map(Policy.Rule::prefix))
+                .anyMatch(path -> enforced().allows(Action.LIST, path) && !before.allows(Action.LIST, path));
     }
 }

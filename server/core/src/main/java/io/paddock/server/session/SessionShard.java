@@ -8,6 +8,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.Hold;
 import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.policy.Subject;
 import io.paddock.server.read.DeferredReadLookup;
 import io.paddock.server.read.NodeReads;
 import io.paddock.server.replica.Submission;
@@ -28,8 +29,12 @@ import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.SaslStepResult;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.notify.ClientStateLimit;
+import io.paddock.server.session.notify.DeferredWatchRemoval;
+import io.paddock.server.session.notify.EventPolicy;
+import io.paddock.server.session.notify.RestoreAudit;
 import io.paddock.server.session.notify.WatchDelivery;
 import io.paddock.server.session.notify.WatchRequests;
+import io.paddock.server.session.pipeline.AnswerAudit;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.EagerAclCheck;
@@ -53,6 +58,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -92,6 +98,9 @@ public final class SessionShard {
     private final RequestThrottle throttle;
     private final RequestDecoder decoder;
     private final PolicyCheck policy;
+    private final EventPolicy eventPolicy;
+    private final AnswerAudit answerAudit;
+    private final RestoreAudit restoreAudit;
     private final Handshakes handshakes;
     private final Heartbeats heartbeats;
     private final Scheduler scheduler;
@@ -123,12 +132,24 @@ public final class SessionShard {
         watches = new WatchTable<>(services.hashSeed());
         wakeFilter = new WakeFilter(watches);
         ClientGrants grants = new ClientGrants(services.policy());
-        policy = new PolicyCheck(tree, grants);
-        events = new WatchDelivery(watches, services.acls(), grants, outbox, services.meter(), listener);
-        clientState =
-                new ClientStateLimit(options.clientState(), watches, events.departures(), clock, listener, this::close);
+        policy = new PolicyCheck(tree, term.gate(), services.passwords(), grants);
+        answerAudit = new AnswerAudit(services.policy(), tree, term.gate(), services.acls());
+        DeferredWatchRemoval departures = new DeferredWatchRemoval(watches);
+        clientState = new ClientStateLimit(options.clientState(), watches, departures, clock, listener, this::close);
+        restoreAudit = new RestoreAudit(grants, clientState);
+        eventPolicy = new EventPolicy(grants, clientState, outbox);
+        events = new WatchDelivery(
+                watches, departures, services.acls(), eventPolicy, outbox, services.meter(), listener);
         watchRequests = new WatchRequests(
-                tree, services.acls(), grants, watches, term.start().recent(), work, clientState, options.spaceError());
+                tree,
+                services.acls(),
+                grants,
+                eventPolicy,
+                watches,
+                term.start().recent(),
+                work,
+                clientState,
+                options.spaceError());
         cursor = new StreamCursor(term.start(), term.gate(), clock, events);
         ready = new ReadyQueue(flow);
         submissions = new Submissions(term.replica(), flow, clock, wakeFilter, lookup, options.batchesWrites());
@@ -144,6 +165,7 @@ public final class SessionShard {
                         nodes,
                         watchRequests,
                         policy,
+                        answerAudit,
                         outbox,
                         work,
                         services,
@@ -227,6 +249,7 @@ public final class SessionShard {
 
     private void onRequest(Request request) {
         policy.onRequest(request);
+        restoreAudit.onRequest(request);
         order.onReceived(request);
         throttle.add(request);
         if (request.type() == OpCode.AUTH || request.type() == OpCode.SASL) {
@@ -316,6 +339,7 @@ public final class SessionShard {
             decoder.onDisconnected(connection);
             handshakes.onDisconnected(connection);
             watchRequests.onDisconnected(connection);
+            restoreAudit.decide(connection);
             events.departures().onGone(connection);
             clientState.onDisconnected(connection);
             heartbeats.collect(connection);
@@ -347,6 +371,7 @@ public final class SessionShard {
             }
             scheduler.run(wasOverloaded);
             submissions.flush();
+            answerAudit.finishChecks();
             flush();
             overloaded = cursor.isBehind() || work.isBurstFull();
         } while (!overloaded && (!ready.isEmpty() || throttle.canAdmit()));
@@ -402,7 +427,9 @@ public final class SessionShard {
         services.sessions().onHeartbeatsReported();
         List<Connection> excluded = policy.excluded(connections);
         excluded.forEach(this::close);
-        if (clientState.onTick() || !excluded.isEmpty()) {
+        boolean mayRelease = eventPolicy.hasBacklogs();
+        eventPolicy.releaseAll().forEach(this::close);
+        if (clientState.onTick() || !excluded.isEmpty() || mayRelease) {
             flush();
         }
     }
@@ -545,6 +572,11 @@ public final class SessionShard {
 
     public Collection<Connection> connections() {
         return Collections.unmodifiableCollection(connections);
+    }
+
+    /** Returns the clients that the access policy only observes, by their session IDs. Requires a policy. */
+    public Map<Long, Subject> auditedSessions() {
+        return policy.auditedSessions(connections);
     }
 
     /** The number of connections that have a session. */

@@ -64,6 +64,9 @@ public final class WatchTable<W> {
     private final Links.Visitor tell = (w, kinds) -> tell(w);
     private boolean firing;
 
+    /** The watchers of the event's own path that have not been notified yet. They come first. */
+    private int directWatchersLeft;
+
     /**
      * @param hashSeed anything that clients cannot guess
      */
@@ -159,6 +162,22 @@ public final class WatchTable<W> {
         }
         shrinkIfEmptied();
         return deliver(notify);
+    }
+
+    /** Returns the deepest path whose watch has caused this event. Call only while {@link #fire} notifies this watcher. */
+    public Path firedWatch(Path path, W watcher) {
+        if (directWatchersLeft > 0) {
+            return path;
+        }
+        int w = watchers.find(watcher);
+        byte[] utf8 = path.utf8();
+        for (int slash = ancestorBytesMax(path); slash > 0; slash--) {
+            int p = utf8[slash] == '/' ? paths.find(utf8, slash) : -1;
+            if (p >= 0 && WatchKind.RECURSIVE.isAmong(byWatcher.get(w, p))) {
+                return Path.ofUtf8(Arrays.copyOf(utf8, slash));
+            }
+        }
+        return Path.ROOT;
     }
 
     /**
@@ -259,6 +278,7 @@ public final class WatchTable<W> {
 
     private void collect(Path path, int matching) {
         watchers.beginEvent();
+        directWatchersLeft = 0;
         int p = find(path);
         if (p < 0) {
             return;
@@ -270,6 +290,7 @@ public final class WatchTable<W> {
                 byPath.forEach(p, kind, tell);
             }
         }
+        directWatchersLeft = told.size();
         releaseIfUnwatched(p);
     }
 
@@ -316,7 +337,10 @@ public final class WatchTable<W> {
         if (count > 0) {
             firing = true;
             try {
-                told.forEach(notify);
+                for (int i = 0; i < count; i++) {
+                    notify.accept(told.get(i));
+                    directWatchersLeft--;
+                }
             } finally {
                 firing = false;
                 told.clear();

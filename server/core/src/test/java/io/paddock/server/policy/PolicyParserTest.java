@@ -20,6 +20,7 @@ class PolicyParserTest {
             grant /end ip:10.0.1.0/24 cdrwa # All of them.
             grant "/a ""b"" #c" world:anyone r
             grant /d#1 digest:ann:%s rw
+            audit ip:10.0.2.7
             end
             """.formatted(HASH);
     private static final AccessRules SCHEMES = new AccessRules(AuthOptions.DEFAULT);
@@ -48,7 +49,11 @@ class PolicyParserTest {
                         SAMPLE.replace("/end", "/end/"),
                         SAMPLE.replace("10.0.0.0/8 ::1", "::1\nnetwork 10.0.0.0/8")))
                 .allMatch(text -> parse(text).fingerprint().equals(fingerprint));
-        assertThat(List.of(SAMPLE.replace("D/In", "E/In"), SAMPLE.replace("/8", "/9"), SAMPLE.replace(" rw", " r")))
+        assertThat(List.of(
+                        SAMPLE.replace("D/In", "E/In"),
+                        SAMPLE.replace("/8", "/9"),
+                        SAMPLE.replace("2.7", "2.8"),
+                        SAMPLE.replace(" rw", " r")))
                 .noneMatch(text -> parse(text).fingerprint().equals(fingerprint));
     }
 
@@ -80,10 +85,35 @@ class PolicyParserTest {
                 .hasMessageNotContaining("secret");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            grant /a/*/b world:anyone r                        | exactly this name
+            grant /a,/b world:anyone r                         | exactly this name
+            grant /a[0-9] world:anyone r                       | exactly this name
+            grant /a digest:ann:secretsecretsecretsecret1234 r | not the password
+            grant /a "x509:CN=app, O=Shop" r                   | write x509:CN=app,O=Shop
+            audit x509:cn=app                                  | write x509:CN=app
+            grant /a sasl:app/*@REALM r                        | not a wildcard
+            network 10.0.0.0/8 127.0.0.1                       | add ::1
+            """)
+    void aLineThatCannotMatchLoadsWithAWarning(String line, String cause) {
+        AuthOptions all = new AuthOptions(
+                false, true, "SHA1", null, true, List.of(), null, true, true, null, false, List.of(), List.of());
+        String correct = "grant /b x509:CN=*.example.com,O=Shop r\ngrant /b digest:ann:" + HASH + " r";
+        Policy policy = PolicyParser.parse("mode audit\n" + line + "\n" + correct + "\nend", new AccessRules(all));
+
+        assertThat(policy.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("line 2: ")
+                .contains(cause)
+                .doesNotContain("secret");
+    }
+
     @Test
     void theModeIsRequiredAndNothingMayFollowTheEnd() {
         assertThatThrownBy(() -> parse("end")).hasMessageContaining("mode is missing");
-        assertThatThrownBy(() -> parse(SAMPLE + "network ::2")).hasMessageStartingWith("line 8: only comments");
+        assertThatThrownBy(() -> parse(SAMPLE + "network ::2")).hasMessageStartingWith("line 9: only comments");
     }
 
     @Test

@@ -76,7 +76,7 @@ class ArchitectureTest {
             clientport -> flow replica session serving access auth tls buffers descriptors config metrics
             peerport   -> space zab election ensemble storage auth tls buffers descriptors config metrics
             journal    -> session
-            admin      -> access policy journal storage tree space export ensemble zab replica tls descriptors config metrics
+            admin      -> access policy read journal storage tree space export ensemble zab replica tls descriptors config metrics
             export     -> tree
             """;
 

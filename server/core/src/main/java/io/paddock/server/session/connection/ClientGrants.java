@@ -1,8 +1,6 @@
 package io.paddock.server.session.connection;
 
 import io.paddock.common.AuthId;
-import io.paddock.common.Path;
-import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.policy.Grants;
 import io.paddock.server.policy.PolicyGuard;
 import io.paddock.server.policy.Subject;
@@ -21,8 +19,9 @@ public record ClientGrants(PolicyGuard guard) {
                 : subject(request.connection(), request.identities()).enforced();
     }
 
-    public boolean checkEvent(Connection watcher, WatchEventType type, Path path) {
-        return guard == null || guard.checkEvent(subject(watcher, watcher.identities()), type, path);
+    /** Returns the client with its newest identities. Requires a policy. */
+    public Subject subject(Connection connection) {
+        return subject(connection, connection.identities());
     }
 
     /** Requires a policy. */

@@ -25,7 +25,7 @@ public final class DeferredWatchRemoval {
     /** In the table behind the last portion. */
     private int watchesBefore;
 
-    DeferredWatchRemoval(WatchTable<Connection> watches) {
+    public DeferredWatchRemoval(WatchTable<Connection> watches) {
         this.watches = watches;
     }
 

@@ -6,9 +6,10 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.policy.Grants;
 import io.paddock.server.replica.stream.RecentChanges;
+import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.connection.Request;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.txn.Change;
 import java.util.Arrays;
@@ -26,7 +27,8 @@ final class MissedEvents {
 
     private final List<AuthId> identities;
     private final AclRules acls;
-    private final Grants grants;
+    private final EventPolicy policy;
+    private final Connection client;
     private final WireOutput out;
     private final Set<Path> persistent;
     private final Set<Path> recursive;
@@ -34,10 +36,11 @@ final class MissedEvents {
     private final Set<Path> told = new HashSet<>();
     private final Set<Path> toldOfChildren = new HashSet<>();
 
-    MissedEvents(List<AuthId> identities, SetWatches set, AclRules acls, Grants grants, WireOutput out) {
-        this.identities = identities;
+    MissedEvents(Request request, SetWatches set, AclRules acls, EventPolicy policy, WireOutput out) {
+        this.identities = request.identities();
+        this.client = request.connection();
         this.acls = acls;
-        this.grants = grants;
+        this.policy = policy;
         this.out = out;
         this.persistent = new HashSet<>(set.persistent());
         this.recursive = new HashSet<>(set.recursive());
@@ -50,9 +53,8 @@ final class MissedEvents {
     }
 
     private void tell(Change change) {
-        if ((persistent.contains(change.path()) || isBelow(change.path()))
-                && mayKnow(change.acl())
-                && grants.allowsEvent(change.type(), change.path())) {
+        Path watched = persistent.contains(change.path()) ? change.path() : recursiveWatchOf(change.path());
+        if (watched != null && mayKnow(change.acl()) && policy.check(client, change.type(), change.path(), watched)) {
             Replies.event(out, change.type(), change.path(), change.zxid());
             told.add(change.path());
             if (change.type() == WatchEventType.NODE_DELETED) {
@@ -63,15 +65,16 @@ final class MissedEvents {
         if (change.parent() != null
                 && persistent.contains(change.parent())
                 && mayKnow(change.parentAcl())
-                && grants.allowsEvent(WatchEventType.NODE_CHILDREN_CHANGED, change.parent())) {
+                && policy.check(client, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.parent())) {
             Replies.event(out, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.zxid());
             toldOfChildren.add(change.parent());
         }
     }
 
-    private boolean isBelow(Path path) {
+    /** Returns the deepest watched path at or above this one, or null. */
+    private Path recursiveWatchOf(Path path) {
         if (recursive.isEmpty()) {
-            return false;
+            return null;
         }
         // Each ancestor is a copy, so those that are longer than any watched path are left out.
         Path longest = path.length() <= recursiveBytesMax
@@ -79,12 +82,12 @@ final class MissedEvents {
                 : Path.ofUtf8(Arrays.copyOf(path.utf8(), recursiveBytesMax + 1)).parent();
         for (Path at = longest; at != null; at = at.parent()) {
             if (recursive.contains(at)) {
-                return true;
+                return at;
             } else if (at.isRoot()) {
-                return false;
+                return null;
             }
         }
-        return false;
+        return null;
     }
 
     private boolean mayKnow(List<Acl> acl) {

@@ -4,7 +4,6 @@ import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
 import io.paddock.server.session.connection.LimitListener;
@@ -28,7 +27,7 @@ public final class WatchDelivery {
     private final WatchTable<Connection> watches;
     private final DeferredWatchRemoval departures;
     private final AclRules acls;
-    private final ClientGrants grants;
+    private final EventPolicy policy;
     private final Outbox outbox;
     private final ShardMeter meter;
     private final LimitListener listener;
@@ -44,15 +43,16 @@ public final class WatchDelivery {
 
     public WatchDelivery(
             WatchTable<Connection> watches,
+            DeferredWatchRemoval departures,
             AclRules acls,
-            ClientGrants grants,
+            EventPolicy policy,
             Outbox outbox,
             ShardMeter meter,
             LimitListener listener) {
         this.watches = watches;
-        this.departures = new DeferredWatchRemoval(watches);
+        this.departures = departures;
         this.acls = acls;
-        this.grants = grants;
+        this.policy = policy;
         this.outbox = outbox;
         this.meter = meter;
         this.listener = listener;
@@ -92,7 +92,7 @@ public final class WatchDelivery {
         if (watcher.isDisconnected()) {
             return;
         }
-        if (acls.allows(acl, Acl.READ, watcher.identities()) && grants.checkEvent(watcher, type, path)) {
+        if (acls.allows(acl, Acl.READ, watcher.identities()) && passesPolicy(watcher, type, path)) {
             outbox.of(watcher).buffer().raw(frame.array(), 0, frame.size());
             watcher.stats().sent();
             meter.notified(frame.size());
@@ -100,6 +100,11 @@ public final class WatchDelivery {
         if (bytesByWatcher != null) {
             bytesByWatcher.merge(watcher, (long) frame.size(), Long::sum);
         }
+    }
+
+    private boolean passesPolicy(Connection watcher, WatchEventType type, Path path) {
+        return policy.isGranted(watcher, type, path)
+                || policy.check(watcher, type, path, watches.firedWatch(path, watcher));
     }
 
     /**

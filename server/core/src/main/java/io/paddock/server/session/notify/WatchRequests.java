@@ -38,6 +38,7 @@ public final class WatchRequests {
     private final Tree tree;
     private final AclRules acls;
     private final ClientGrants clients;
+    private final EventPolicy eventPolicy;
     private final WatchTable<Connection> watches;
     private final RecentChanges recent;
     private final WorkBudget work;
@@ -53,6 +54,7 @@ public final class WatchRequests {
             Tree tree,
             AclRules acls,
             ClientGrants clients,
+            EventPolicy eventPolicy,
             WatchTable<Connection> watches,
             RecentChanges recent,
             WorkBudget work,
@@ -61,6 +63,7 @@ public final class WatchRequests {
         this.tree = tree;
         this.acls = acls;
         this.clients = clients;
+        this.eventPolicy = eventPolicy;
         this.watches = watches;
         this.recent = recent;
         this.work = work;
@@ -162,7 +165,7 @@ public final class WatchRequests {
         missedMany.remove(connection);
         boolean complete = canReplay(set);
         Grants grants = clients.of(request);
-        MissedEvents replayed = new MissedEvents(request.identities(), set, acls, grants, out);
+        MissedEvents replayed = new MissedEvents(request, set, acls, eventPolicy, out);
         if (complete) {
             work.addSteps(replayed.tell(recent, set.changesSince()));
         }
@@ -227,11 +230,21 @@ public final class WatchRequests {
         return ParkedWatches.select(set, grants, true);
     }
 
+    /** Sends the events that the policy has withheld and now allows. Call between two responses. Needs no tree. */
+    public void releaseEvents(Connection connection) {
+        eventPolicy.release(connection);
+    }
+
+    /** Needs no tree. */
+    public boolean mayResumeParked(Request request) {
+        ParkedWatches waiting = parked.isEmpty() ? null : parked.get(request.connection());
+        return waiting != null && !waiting.wereParkedUnder(clients.of(request));
+    }
+
     /** Restores the parked watches again if an authentication or a reload has changed the grants. Requires the tree lock if there is a policy. */
     public void resumeParked(Request request, WireOutput out) {
-        ParkedWatches waiting = parked.isEmpty() ? null : parked.get(request.connection());
-        if (waiting != null && !waiting.wereParkedUnder(clients.of(request))) {
-            parked.remove(request.connection());
+        if (mayResumeParked(request)) {
+            ParkedWatches waiting = parked.remove(request.connection());
             limit.charge(request.connection(), -waiting.heapBytes());
             waiting.requests().forEach(set -> restore(request, set, out));
         }
@@ -251,6 +264,7 @@ public final class WatchRequests {
     public void onDisconnected(Connection connection) {
         withheld.remove(connection);
         parked.remove(connection);
+        eventPolicy.onDisconnected(connection);
         missedMany.remove(connection);
     }
 

@@ -2,6 +2,7 @@ package io.paddock.server.session.pipeline;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
 import io.paddock.common.protocol.CheckNotExists;
 import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.ClientRequest;
@@ -22,10 +23,12 @@ import io.paddock.server.read.NodeReads;
 import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.tree.Tree;
-import io.paddock.server.txn.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -39,14 +42,18 @@ public final class PolicyCheck {
     private static final int UNUSED_VERSION = -2;
 
     private final Tree tree;
+    private final ReadGate gate;
+    private final SessionPasswords passwords;
     private final ClientGrants clients;
     /** Null without a policy. */
     private final PolicyGuard guard;
 
     private Policy policyOfLastSweep;
 
-    public PolicyCheck(Tree tree, ClientGrants clients) {
+    public PolicyCheck(Tree tree, ReadGate gate, SessionPasswords passwords, ClientGrants clients) {
         this.tree = tree;
+        this.gate = gate;
+        this.passwords = passwords;
         this.clients = clients;
         this.guard = clients.guard();
     }
@@ -59,7 +66,11 @@ public final class PolicyCheck {
 
     /** The transport checks new sockets, and reports them in audit mode. This also covers the console, and a reload during a TLS handshake. */
     public boolean admits(Connection connection) {
-        return guard == null || !guard.policy().isEnforced() || guard.checkNetwork(connection.identities());
+        if (guard == null) {
+            return true;
+        }
+        clients.subject(connection); // Notes the grants with which the connection begins.
+        return !guard.policy().isEnforced() || guard.checkNetwork(connection.identities());
     }
 
     /** Returns the connections that a reload since the last call has excluded. */
@@ -73,20 +84,34 @@ public final class PolicyCheck {
                 .toList();
     }
 
+    /** Returns the audited clients by their session IDs. Requires a policy. */
+    public Map<Long, Subject> auditedSessions(Set<Connection> connections) {
+        Map<Long, Subject> audited = new TreeMap<>();
+        for (Connection connection : connections) {
+            if (connection.sessionId() != 0 && clients.subject(connection).isAudited()) {
+                audited.put(connection.sessionId(), clients.subject(connection));
+            }
+        }
+        return audited;
+    }
+
     public void onRequest(Request request) {
-        if (guard != null && request.type() == OpCode.CLOSE_SESSION) {
-            if (request.isWrite()
-                    && request.connection().requests().isResumed()
-                    && !clients.of(request).isUnrestricted()) {
-                request.setSubject(clients.subject(request.connection(), request.identities()));
+        if (guard == null) {
+            return;
+        }
+        Subject client = clients.subject(request.connection(), request.identities());
+        if (request.type() == OpCode.CLOSE_SESSION) {
+            Connection connection = request.connection();
+            boolean isOwner = !connection.requests().isResumed() || passwords.protects(connection.sessionId());
+            if (request.isWrite() && !isOwner && !client.granted().isUnrestricted()) {
+                request.setSubject(client);
             }
             return;
         }
         ClientRequest body = request.body();
-        if (guard == null || body == null || request.decision() != null) {
+        if (body == null || request.decision() != null) {
             return;
         }
-        Subject client = clients.subject(request.connection(), request.identities());
         request.setSubject(client);
         boolean allowed = guard.check(client, body);
         if (body instanceof Multi multi) {
@@ -96,6 +121,9 @@ public final class PolicyCheck {
         } else if (body instanceof SetWatches set) {
             Stream.of(set.data(), set.exist(), set.child(), set.persistent(), set.recursive())
                     .forEach(paths -> paths.forEach(path -> guard.check(client, Action.RESTORE_WATCH, path)));
+        }
+        if (!request.connection().requests().isResumed()) {
+            guard.onRequestOfNewSession(client);
         }
         if (!allowed && request.isWrite()) {
             request.markAsRefusedWrite();
@@ -117,15 +145,31 @@ public final class PolicyCheck {
     }
 
     /**
-     * A session's password follows from its ID, so any client can resume any session. Closing it would delete the owner's ephemeral znodes. Requires
-     * the tree lock.
+     * Without a session secret any client can resume any session, and closing it would delete the owner's ephemeral znodes. A connection that could
+     * have closed the session before a reload still can, so that a mistake in the policy keeps no lock alive. Requires the tree lock.
      */
     boolean mayClose(Request close) {
         Subject client = close.subject();
         close.setSubject(null);
+        Grants earlier = client.isAudited() ? client.granted() : client.initiallyEnforced();
         return tree.ephemeralsOf(close.connection().sessionId()).stream()
-                .allMatch(path ->
-                        client.enforced().allows(Action.CREATE, path) || guard.check(client, Action.DELETE, path));
+                .allMatch(path -> mayOwn(earlier, path)
+                        || mayOwn(client.granted(), path)
+                        || guard.check(client, Action.DELETE, path));
+    }
+
+    private static boolean mayOwn(Grants grants, Path ephemeral) {
+        return grants.allows(Action.CREATE, ephemeral) || grants.allows(Action.DELETE, ephemeral);
+    }
+
+    /** The same for a client that has hung up, so that no later lock hold will serve it. Call without the tree lock. */
+    boolean mayCloseAfterHangUp(Request close) {
+        gate.enter();
+        try {
+            return gate.isOpen() && mayClose(close);
+        } finally {
+            gate.leave();
+        }
     }
 
     private boolean checkParts(Subject client, List<ClientRequest> ops) {
@@ -197,26 +241,5 @@ public final class PolicyCheck {
         }
         guard.onGrantNeeded(client, op);
         return ErrorCode.NO_AUTH;
-    }
-
-    /** Reports the tolerated writes that needed a grant: in audit mode they have changed an ancestor, or a create has found one missing. */
-    void onAnswered(Request write, Outcome outcome) {
-        if (write.subject() == null) {
-            return;
-        }
-        if (write.body() instanceof Multi multi && outcome.parts() != null) {
-            for (int i = 0; i < Math.min(multi.ops().size(), outcome.parts().size()); i++) {
-                onAnswered(write.subject(), multi.ops().get(i), outcome.parts().get(i));
-            }
-        } else {
-            onAnswered(write.subject(), write.body(), outcome);
-        }
-    }
-
-    private void onAnswered(Subject client, ClientRequest op, Outcome outcome) {
-        boolean changed = outcome.type() != OpCode.ERROR && outcome.type() != OpCode.CHECK;
-        if (changed || (op instanceof Create && outcome.err() == ErrorCode.NO_NODE.code())) {
-            guard.onGrantNeeded(client, op);
-        }
     }
 }

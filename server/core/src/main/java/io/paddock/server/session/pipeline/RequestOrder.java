@@ -120,7 +120,7 @@ public final class RequestOrder {
     /** The request has passed the throttle. If its connection has closed meanwhile, it is a write that still takes effect. */
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
-        if (connection.isDisconnected() && (isLargeDelete(request) || PolicyCheck.isUncheckedClose(request))) {
+        if (connection.isDisconnected() && (isLargeDelete(request) || isForeignClose(request))) {
             connection.requests().markBroken();
         } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(request.heapBytes());
@@ -138,7 +138,7 @@ public final class RequestOrder {
             Request next = queue.firstWaiting();
             if (queue.firstInFlight() != null && isLargeDelete(next)) {
                 return; // It is dropped with the connection, and so are the writes after it.
-            } else if (PolicyCheck.isUncheckedClose(next)) {
+            } else if (isForeignClose(next)) {
                 return; // The session expires instead.
             } else if (next.isWrite() && fullDisk.excludes(next)) {
                 queue.refuseFirstWaiting(spaceError);
@@ -150,6 +150,10 @@ public final class RequestOrder {
                 queue.dropFirstWaiting();
             }
         }
+    }
+
+    private boolean isForeignClose(Request afterHangUp) {
+        return PolicyCheck.isUncheckedClose(afterHangUp) && !policy.mayCloseAfterHangUp(afterHangUp);
     }
 
     public void onDisconnected(Connection connection) {
@@ -164,10 +168,15 @@ public final class RequestOrder {
     public boolean needsTree(Connection connection) {
         Request due = connection.requests().due();
         if (due != null) {
-            return eagerAcls != null || !due.isWrite() || fullDisk.restricts(due) || PolicyCheck.isUncheckedClose(due);
+            return eagerAcls != null
+                    || !due.isWrite()
+                    || fullDisk.restricts(due)
+                    || PolicyCheck.isUncheckedClose(due)
+                    || responder.mayResumeWatches(due);
         }
         Request first = connection.requests().firstWaiting();
-        return first != null && !first.isWrite() && deferredReads.isCandidate(first);
+        return first != null
+                && (first.isWrite() ? PolicyCheck.isUncheckedClose(first) : deferredReads.isCandidate(first));
     }
 
     /** Returns true if the connection's next request takes long to serve. Requires the tree lock. */
@@ -203,12 +212,14 @@ public final class RequestOrder {
         }
         if (due != null && !due.isWrite()) {
             return tryServe(due);
+        } else if (due != null && holdsLock && !cursor.isBehind() && responder.mayResumeWatches(due)) {
+            responder.resumeWatches(due);
         }
         Request next = queue.firstWaiting();
         if (next == null) {
             return false;
         } else if (PolicyCheck.isUncheckedClose(next)) {
-            return due != null && tryCheckClose(next, holdsLock);
+            return tryCheckClose(next, holdsLock);
         } else if (next.isWrite() && lacksDiskSpace(next, due != null && holdsLock)) {
             return tryRefuse(next.connection(), due != null, holdsLock);
         } else if (next.isWrite() && maySubmit(next, queue)) {

@@ -52,6 +52,7 @@ public final class Responder {
     private final NodeReads nodes;
     private final WatchRequests watches;
     private final PolicyCheck policy;
+    private final AnswerAudit audit;
     private final WriteReports writeReports;
     private final Authenticator authenticator;
     private final Outbox outbox;
@@ -67,16 +68,18 @@ public final class Responder {
             NodeReads nodes,
             WatchRequests watches,
             PolicyCheck policy,
+            AnswerAudit audit,
             Outbox outbox,
             WorkBudget work,
             ShardServices services,
             ResponseLimits limits,
             WriteResults results) {
-        this.writeReports = new WriteReports(tree, results);
+        this.writeReports = new WriteReports(tree, results, audit);
         this.tree = tree;
         this.nodes = nodes;
         this.watches = watches;
         this.policy = policy;
+        this.audit = audit;
         this.outbox = outbox;
         this.work = work;
         this.authenticator = services.authenticator();
@@ -93,6 +96,7 @@ public final class Responder {
         this.writeReports = live.writeReports;
         this.watches = live.watches;
         this.policy = live.policy;
+        this.audit = live.audit;
         this.outbox = live.outbox;
         this.work = live.work;
         this.authenticator = live.authenticator;
@@ -113,12 +117,13 @@ public final class Responder {
 
     /** Responds to a write that the replica has answered. */
     void write(Request write) {
+        watches.releaseEvents(write.connection());
         Answer answer = write.answer();
         WireOutput out = outbox.of(write.connection()).buffer();
         int start = out.size();
         Replies.toWrite(
                 out, write.connection(), write.xid(), write.type(), write.body(), answer.zxid(), answer.outcome());
-        policy.onAnswered(write, answer.outcome());
+        audit.onWritten(write, answer.outcome());
         if (answer.outcome().err() == 0) {
             frameLimit.onWritten(write);
         }
@@ -129,6 +134,16 @@ public final class Responder {
             outbox.closeAfterFlush(
                     write.connection()); // The leader has changed, so the client must ask for the features again.
         }
+    }
+
+    /** Needs no tree. */
+    boolean mayResumeWatches(Request request) {
+        return watches.mayResumeParked(request);
+    }
+
+    /** A client that keeps writing sends neither a read nor a ping that would resume its parked watches. Requires the tree lock. */
+    void resumeWatches(Request write) {
+        watches.resumeParked(write, outbox.of(write.connection()).buffer());
     }
 
     /** Responds to a read or a decided request. Requires the tree lock. */
@@ -212,6 +227,7 @@ public final class Responder {
         Request.Decision decision = request.decision();
         SetWatches set = decision == null && request.body() instanceof SetWatches body ? body : null;
 
+        watches.releaseEvents(request.connection());
         boolean replayedAll = set != null && watches.restore(request, set, out); // The events precede the response.
         long zxid = zxidOf(decision, found);
         boolean sasl = request.type() == OpCode.SASL; // Only a SASL response has both an error and a body.
@@ -221,6 +237,7 @@ public final class Responder {
                 request.type() == OpCode.PING ? RequestHeader.PING_XID : request.xid(),
                 zxid,
                 sasl ? decision.err().code() : 0);
+        int bodyStart = out.size();
         ErrorCode err = found != null && found.body() != null
                 ? copyBody(request, found, output)
                 : writeBody(request, output, bytesMax);
@@ -233,6 +250,10 @@ public final class Responder {
             Replies.fail(out, start, request.connection().errorCode(err.code()));
         } else if (set != null && set.changesSince() >= 0) {
             out.int32(replayedAll ? 1 : 0);
+        } else if (found != null && found.body() != null) {
+            audit.onRead(request, found.body(), 0, found.body().length);
+        } else if (decision == null) {
+            audit.onRead(request, out.array(), bodyStart, out.size());
         }
         int bytes = (int) (output.length() - before) - Integer.BYTES;
         out.setInt32(start, bytes);
@@ -272,6 +293,7 @@ public final class Responder {
             body.write(out);
             return ErrorCode.OK;
         } else if (request.decision() != null) {
+            audit.onDecided(request);
             return request.decision().err();
         } else if (request.isRefusedWrite()) {
             return policy.refuse(request, out);
@@ -291,7 +313,7 @@ public final class Responder {
             }
             return err;
         } else if (body instanceof GetWriteResult write) {
-            writeReports.respond(request.connection(), policy.grantsOf(request), write, out);
+            writeReports.respond(request, policy.grantsOf(request), write, out);
             return ErrorCode.OK;
         } else if (body instanceof WhoAmI) {
             List<AuthId> shown = request.identities().stream()

@@ -15,20 +15,22 @@ import io.paddock.server.txn.PlainCreates;
 import io.paddock.server.txn.WriteResults;
 
 /** Responds to getWriteResult (client protocol, section 3.12). Owned by the event loop. Every method requires the tree lock. */
-record WriteReports(Tree tree, WriteResults results) {
+record WriteReports(Tree tree, WriteResults results, AnswerAudit audit) {
 
     boolean mayBeLarge(Request request) {
         return request.body() instanceof GetWriteResult write
                 && report(request.connection(), write).bytes() > NodeReads.LARGE_BYTES;
     }
 
-    void respond(Connection connection, Grants grants, GetWriteResult write, WireOutput out) {
+    void respond(Request request, Grants grants, GetWriteResult write, WireOutput out) {
+        Connection connection = request.connection();
         WriteResults.Report report = report(connection, write);
         if (report.outcome() != null && !mayShow(report.outcome(), grants)) {
             report = WriteResults.Report.UNKNOWN;
         }
         out.int32(report.status().code());
         if (report.status() == WriteStatus.EXECUTED) {
+            audit.onOutcomeShown(request, report.outcome());
             Outcome outcome = PlainCreates.withStats(KeeperOutcomes.ofType(write.type(), report.outcome()));
             // A frame has the same encoding as a buffer.
             Replies.toWrite(out, connection, write.xid(), write.type(), null, report.zxid(), outcome);

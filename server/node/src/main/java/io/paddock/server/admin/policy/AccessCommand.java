@@ -8,18 +8,28 @@ import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Grants;
 import io.paddock.server.policy.Observations;
 import io.paddock.server.policy.Policy;
+import io.paddock.server.policy.PolicyGuard;
+import io.paddock.server.policy.Subject;
+import io.paddock.server.read.ZnodeFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 
 /** The admin command {@code access}, which blocks. A wrong parameter is an {@link IllegalArgumentException} with a message for the user. */
 public final class AccessCommand {
+    private static final int PATHS_PER_QUESTION = 256;
+    private static final int ZNODES_MAX = 100_000;
+
     private AccessCommand() {}
 
     /** The view is null if the server has no policy. */
@@ -32,6 +42,10 @@ public final class AccessCommand {
         fields.put("fingerprint", view.policy().fingerprint());
         fields.put("file", view.file());
         fields.put("reload_error", view.reloadError());
+        fields.put("warnings", view.policy().warnings());
+        fields.put(
+                "audited",
+                view.policy().audited().stream().map(Policy::withoutHash).toList());
         if (Stream.of("identity", "action", "path").anyMatch(parameters::containsKey)) {
             explain(view, parameters, fields);
             return fields;
@@ -39,13 +53,72 @@ public final class AccessCommand {
         String show = single(parameters, "show", "refused");
         boolean used = show.equals("used");
         require(used || show.equals("refused"), "The parameter show must be refused or used");
-        List<Observations.Table> tables = view.reports().get().stream()
+        List<PolicyGuard.Report> reports = view.reports().get();
+        List<Observations.Table> tables = reports.stream()
                 .map(report -> used ? report.used() : report.refused())
                 .toList();
         fields.put("since", used ? view.startedMs() : view.changedMs());
         fields.put("incomplete", tables.stream().anyMatch(Observations.Table::incomplete));
         fields.put("clients", clients(tables));
+        if (single(parameters, "details", "false").equals("true")) {
+            addDetails(view, reports, used, fields);
+        }
         return fields;
+    }
+
+    /** Adds what {@code paddock access} needs to draft a policy, and to judge whether the applications can start under it. */
+    private static void addDetails(
+            PolicyView view, List<PolicyGuard.Report> reports, boolean used, Map<String, Object> fields) {
+        fields.put("now", System.currentTimeMillis());
+        fields.put("networks", view.policy().networks().stream().map(AuthId::id).toList());
+        fields.put(
+                "grants",
+                view.policy().rules().stream()
+                        .map(rule -> fields(view.policy(), rule))
+                        .toList());
+        Stream<Path> paths = view.policy().rules().stream().map(Policy.Rule::prefix);
+        fields.put(
+                "started",
+                reports.stream()
+                        .flatMap(report -> report.started().stream())
+                        .distinct()
+                        .toList());
+        fields.put(
+                "connected",
+                view.source().auditedSessions().values().stream()
+                        .map(Subject::names)
+                        .distinct()
+                        .toList());
+        if (used) {
+            paths = Stream.concat(
+                    paths,
+                    reports.stream()
+                            .flatMap(report -> report.used().rows().stream())
+                            .map(row -> Path.of(row.path())));
+        } else {
+            fields.put(
+                    "filtered",
+                    clients(reports.stream().map(PolicyGuard.Report::filtered).toList()));
+        }
+        Set<ZnodeFacts> znodes = znodes(view.source(), paths);
+        fields.put("znodes", znodes.stream().map(AccessCommand::fields).toList());
+        if (znodes.size() >= ZNODES_MAX) {
+            fields.put("incomplete", true);
+        }
+    }
+
+    /** Describes these paths and their ancestors. Short paths come first, because they matter most. */
+    private static Set<ZnodeFacts> znodes(PolicySource source, Stream<Path> paths) {
+        List<Path> all = paths.filter(Path::isValid)
+                .flatMap(path -> Stream.iterate(path, Objects::nonNull, each -> each.isRoot() ? null : each.parent()))
+                .distinct()
+                .sorted(Comparator.comparingInt(Path::length))
+                .toList();
+        Set<ZnodeFacts> found = new LinkedHashSet<>();
+        for (int from = 0; from < all.size() && found.size() < ZNODES_MAX; from += PATHS_PER_QUESTION) {
+            found.addAll(source.znodes(all.subList(from, Math.min(all.size(), from + PATHS_PER_QUESTION))));
+        }
+        return found;
     }
 
     /** A client can have connections on several event loops. */
@@ -73,10 +146,36 @@ public final class AccessCommand {
         return Map.of("path", row.path(), "below", row.below(), "actions", actions, "count", row.count());
     }
 
+    private static Map<String, Object> fields(Policy policy, Policy.Rule rule) {
+        return Map.of(
+                "path",
+                rule.prefix().toString(),
+                "identity",
+                Policy.withoutHash(rule.identity()),
+                "permissions",
+                rule.permissions(),
+                "never_matches",
+                policy.neverMatches(rule.identity()));
+    }
+
+    private static Map<String, Object> fields(ZnodeFacts znode) {
+        String lifetime = znode.lifetime().name().toLowerCase(Locale.ROOT);
+        return Map.of(
+                "path",
+                znode.path().toString(),
+                "lifetime",
+                lifetime,
+                "children",
+                znode.children(),
+                "open_acl",
+                znode.openAcl());
+    }
+
     /** Decides as in enforce mode, and without the ACLs. */
     private static void explain(PolicyView view, Map<String, List<String>> parameters, Map<String, Object> fields) {
         List<AuthId> who = parameters.getOrDefault("identity", List.of()).stream()
                 .flatMap(text -> identities(view, text))
+                .filter(identity -> !view.policy().neverMatches(identity))
                 .toList();
         List<String> actions = Stream.of(Action.values()).map(Action::text).toList();
         String name = single(parameters, "action", "");
@@ -112,11 +211,13 @@ public final class AccessCommand {
                         .toList());
     }
 
-    /** A digest user without a hash stands for that user with the right password. */
+    /** A digest user without a hash stands for that user with the right password, and any spelling of a subject for its certificate. */
     private static Stream<AuthId> identities(PolicyView view, String text) {
         String[] parts = text.split(":", 2);
         require(parts.length == 2, "The parameter identity must have the form SCHEME:ID, such as ip:10.0.0.5");
-        AuthId given = new AuthId(parts[0], parts[1]);
+        AuthId written = new AuthId(parts[0], parts[1]);
+        boolean isMisspelled = parts[0].equals("x509") && view.policy().neverMatches(written);
+        AuthId given = isMisspelled ? new AuthId("x509", new X500Principal(parts[1]).getName()) : written;
         require(
                 !parts[0].equals("ip") || NetUtil.createByteArrayFromIpAddressString(parts[1]) != null,
                 "An identity of the scheme ip must be one IP address");

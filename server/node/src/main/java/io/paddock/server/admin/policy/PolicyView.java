@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * A server's access policy at one moment.
  *
  * @param reloadError why the file cannot be used now, or null
- * @param startedMs when the current mode began, by the wall clock; only audit mode observes use
+ * @param startedMs when the mode or the audited identities last changed, by the wall clock; only an audit observes use
  * @param changedMs when the grants or networks last changed, which clears the observed refusals
  * @param reports waits for the event loops
  */
@@ -21,7 +21,8 @@ public record PolicyView(
         String reloadError,
         long startedMs,
         long changedMs,
-        Supplier<List<PolicyGuard.Report>> reports) {
+        Supplier<List<PolicyGuard.Report>> reports,
+        PolicySource source) {
     public PolicyStatus status() {
         return new PolicyStatus(policy.isEnforced(), policy.fingerprint(), reloadError != null);
     }

@@ -378,8 +378,7 @@ final class ServerState implements ServerView {
 
     @Override
     public PolicyView policyView() {
-        return policy().view(() -> join(
-                server.clients().port().ask(shard -> shard.services().policy().report())));
+        return policy().view(new PolicyQueries(this));
     }
 
     @Override

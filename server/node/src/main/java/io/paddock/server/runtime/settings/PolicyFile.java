@@ -25,7 +25,7 @@ public final class PolicyFile {
     private static final int BYTES_MAX = 1 << 20;
 
     /** {@code error} says why the file cannot be used now, or is null. {@code changedMs} is when the fingerprint last changed, and {@code
-     * modeChangedMs} when the mode did. */
+     * modeChangedMs} when the mode or the audited identities did. */
     record State(Policy policy, long changedMs, long modeChangedMs, String error) {}
 
     private final Path file;
@@ -46,22 +46,27 @@ public final class PolicyFile {
     public static Policy read(Path file, AccessRules schemes) {
         String problem;
         try {
-            if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-                throw new InvalidPolicy("it is missing, or is not a file that this user can read");
-            } else if (Files.size(file) > BYTES_MAX) {
-                throw new InvalidPolicy("it is larger than " + BYTES_MAX + " bytes; grant whole networks and subtrees");
-            }
-            StringWriter text = new StringWriter();
-            try (Reader in = TextFile.reader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
-                in.transferTo(text);
-            }
-            return PolicyParser.parse(text.toString(), schemes);
+            return PolicyParser.parse(text(file), schemes);
         } catch (InvalidPolicy e) {
             problem = e.getMessage();
         } catch (IOException e) {
             problem = e.toString();
         }
         throw new InvalidPolicy("Cannot load the access policy " + file + " (accessPolicyFile): " + problem);
+    }
+
+    /** Throws {@link InvalidPolicy} if the file is missing or too large. */
+    public static String text(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new InvalidPolicy("it is missing, or is not a file that this user can read");
+        } else if (Files.size(file) > BYTES_MAX) {
+            throw new InvalidPolicy("it is larger than " + BYTES_MAX + " bytes; grant whole networks and subtrees");
+        }
+        StringWriter text = new StringWriter();
+        try (Reader in = TextFile.reader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
+            in.transferTo(text);
+        }
+        return text.toString();
     }
 
     State state() {
@@ -95,7 +100,9 @@ public final class PolicyFile {
     private void use(Policy next) {
         State last = state;
         boolean same = last != null && last.policy.fingerprint().equals(next.fingerprint());
-        boolean sameMode = last != null && last.policy.isEnforced() == next.isEnforced();
+        boolean sameMode = last != null
+                && last.policy.isEnforced() == next.isEnforced()
+                && (!next.isEnforced() || last.policy.audited().equals(next.audited()));
         long nowMs = System.currentTimeMillis();
         state = new State(next, same ? last.changedMs : nowMs, sameMode ? last.modeChangedMs : nowMs, null);
         LOG.info(
@@ -104,6 +111,7 @@ public final class PolicyFile {
                 next.mode(),
                 next.fingerprint(),
                 next.rules().size());
+        next.warnings().forEach(warning -> LOG.warn("Check the access policy {}, {}", file, warning));
         if (!next.admits(List.of(new AuthId("ip", "127.0.0.1")))) {
             LOG.warn(
                     "The networks in {} do not include 127.0.0.1. Add it unless the policy should refuse local scripts and probes.",

@@ -6,6 +6,7 @@ import io.paddock.common.Path;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.access.AuthPackets;
+import io.paddock.server.admin.policy.PolicySource;
 import io.paddock.server.admin.policy.PolicyView;
 import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.config.AccessConfig;
@@ -16,6 +17,7 @@ import io.paddock.server.metrics.Metrics;
 import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Policy;
 import io.paddock.server.policy.PolicyGuard;
+import io.paddock.server.policy.Subject;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,11 +128,15 @@ public final class ServerPolicy implements AutoCloseable {
         }
     }
 
-    /** Whether a response to this address must omit the names of znodes. Nothing fails, so nothing is recorded. */
+    /** Whether a response to this address must omit the names of znodes. Nothing fails, so this is no refusal. */
     public boolean hidesNamesFrom(InetSocketAddress client) {
-        return file != null
-                && policy().isEnforced()
-                && !policy().grantsOf(identitiesOf(client)).allows(Action.LIST_PATHS, Path.ROOT);
+        if (file == null || policy().grantsOf(identitiesOf(client)).allows(Action.LIST_PATHS, Path.ROOT)) {
+            return false;
+        }
+        synchronized (shared) {
+            shared.onFiltered(shared.subject(null, identitiesOf(client)), Action.LIST_PATHS);
+        }
+        return policy().isEnforced();
     }
 
     public Stream<AuthId> grantees() {
@@ -139,7 +144,7 @@ public final class ServerPolicy implements AutoCloseable {
     }
 
     /** Returns null without a policy. */
-    public PolicyView view(Supplier<List<PolicyGuard.Report>> ofLoops) {
+    public PolicyView view(PolicySource source) {
         if (file == null) {
             return null;
         }
@@ -152,15 +157,21 @@ public final class ServerPolicy implements AutoCloseable {
                 state.modeChangedMs(),
                 state.changedMs(),
                 () -> {
-                    List<PolicyGuard.Report> reports = new ArrayList<>(ofLoops.get());
+                    List<PolicyGuard.Report> reports = new ArrayList<>(source.reports());
                     if (reports.size() < byLoop.size()) {
                         throw new IllegalStateException("the server is not serving clients");
                     }
                     synchronized (shared) {
                         reports.add(shared.report());
                     }
+                    Map<Long, Subject> audited = source.auditedSessions();
+                    if (!audited.isEmpty()) {
+                        reports.add(
+                                PolicyGuard.reportEphemerals(audited, source.ephemerals(), guardBytes * byLoop.size()));
+                    }
                     return reports;
-                });
+                },
+                source);
     }
 
     private List<AuthId> superUsers() {
@@ -174,7 +185,7 @@ public final class ServerPolicy implements AutoCloseable {
                 .toList();
     }
 
-    private void onRefused(List<String> identities, Action action, Path path, boolean firstOfItsKind) {
+    private void onRefused(Subject client, Action action, Path path, boolean firstOfItsKind) {
         if (action == Action.EVENT) {
             events.increment();
         } else if (action != Action.RESTORE_WATCH) {
@@ -182,15 +193,19 @@ public final class ServerPolicy implements AutoCloseable {
             long nowNanos = System.nanoTime();
             if (firstOfItsKind || nowNanos - warnedNanos >= REPEAT_NANOS) {
                 warnedNanos = nowNanos;
-                warnings.warn(LOG, identities, () -> warning(identities, action, path), nowNanos);
+                warnings.warn(
+                        LOG,
+                        client.names(),
+                        () -> warning(client.names(), client.isEnforced(action), action, path),
+                        nowNanos);
             }
         }
     }
 
-    private String warning(List<String> identities, Action action, Path path) {
+    private String warning(List<String> identities, boolean enforced, Action action, Path path) {
         String what = (action == Action.CONNECT ? "a connection" : action.text() + " on " + printable(path)) + " for "
                 + printable(identities);
-        return "The access policy " + (policy().isEnforced() ? "refused " : "would refuse ") + what
+        return "The access policy " + (enforced ? "refused " : "would refuse ") + what
                 + ". To allow it, add a " + (action == Action.CONNECT ? "network" : "grant") + " to "
                 + config.policyFile();
     }

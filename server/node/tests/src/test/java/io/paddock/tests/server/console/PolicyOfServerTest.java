@@ -103,6 +103,9 @@ class PolicyOfServerTest {
             assertThat(access(server, ""))
                     .contains("ip:127.0.0.1", "/other", "[\"create\"]", "\"incomplete\":false")
                     .doesNotContain("/apps/own");
+            assertThat(access(server, "details=true"))
+                    .contains("list_paths", "\"missing\"", "digest:ann:x")
+                    .doesNotContain(HASH);
             assertThat(access(server, "show=used")).contains("/other", "/apps/own");
             assertThat(access(server, "identity=digest:ann&action=read&path=/ann/x"))
                     .contains("\"allowed\":true", "\"line\":3")
