@@ -2,6 +2,7 @@ package io.paddock.server.command.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.paddock.server.command.access.Applications.Application;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -14,13 +15,18 @@ import io.paddock.server.remote.Members;
 import io.paddock.server.remote.PolicyComparison;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +34,7 @@ import picocli.CommandLine.Option;
 /** {@code paddock access}. Used once, by the main thread. */
 @Command(name = "access", header = "Show what the access policy refuses, or draft a policy")
 public final class AccessCommand implements Subcommand {
-    @Option(names = "--draft", description = "Print a policy for the observed requests.")
+    @Option(names = "--draft", description = "Print the policy with grants for the observed requests.")
     boolean draft;
 
     @Option(names = "--app", paramLabel = "NAME=ID", description = "Draft these identities as one application.")
@@ -52,6 +58,9 @@ public final class AccessCommand implements Subcommand {
     boolean json;
 
     private final Map<String, Map<String, Object>> responses = new LinkedHashMap<>();
+    /** Unlike warnings, these do not change the exit code. */
+    private final List<String> notes = new ArrayList<>();
+
     private final List<String> warnings = new ArrayList<>();
 
     @Override
@@ -65,24 +74,37 @@ public final class AccessCommand implements Subcommand {
             warnings.forEach(terminal::note);
             throw new IOException("No server has reported on an access policy. See docs/security/secure-ensemble.md.");
         }
-        List<Row> rows = question.isEmpty() ? rows() : List.of();
+        all(response -> response.list("warnings", String.class))
+                .distinct()
+                .forEach(warning -> notes.add("Check the access policy, " + warning + "."));
+        List<Row> rows = rows("clients");
+        KnownZnodes znodes = new KnownZnodes(all(Response::znodes).toList());
+        if (!draft) {
+            warnings.addAll(znodes.unreliableParents(
+                    all(Response::effectiveGrants).distinct().toList()));
+        }
         if (draft) {
-            printDraft(terminal, new Draft(applications.of(rows)));
+            printDraft(terminal, applications, rows, znodes);
         } else if (json) {
+            // Scripts take every path in this output for a refusal.
+            responses.values().forEach(fields -> fields.keySet().removeAll(Set.of("grants", "znodes")));
             terminal.json(new TreeMap<>(Map.of("servers", responses, "warnings", warnings)));
+            notes.clear(); // The responses have the same facts.
         } else if (question.isEmpty()) {
             printRefusals(terminal, rows);
         } else {
-            responses.forEach((server, response) -> printDecision(terminal, server, response));
+            each().forEach(response -> printDecision(terminal, response));
         }
+        notes.forEach(note -> terminal.note("Note: " + note));
         warnings.forEach(terminal::warn);
-        // Clients may restore watches before they authenticate. A watch that loses events has a row for them.
+        // Clients may restore watches before they authenticate. A watch that stays without a grant has another action.
         boolean refuses = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
         return refuses || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
     }
 
     private void ask(Members members) throws InterruptedException {
         StringBuilder query = new StringBuilder(draft ? "access?show=used" : "access?show=refused");
+        query.append("&details=true");
         for (int i = 0; i < question.size(); i++) {
             query.append(i == 0 ? "&action=" : i == 1 ? "&path=" : "&identity=");
             query.append(URLEncoder.encode(question.get(i), UTF_8));
@@ -96,7 +118,7 @@ public final class AccessCommand implements Subcommand {
             } else if (result.value().get("fingerprint") == null) {
                 warnings.add("The result lacks " + name + ", which has no accessPolicyFile.");
             } else {
-                responses.put(name, result.value());
+                responses.put(name, new LinkedHashMap<>(result.value()));
             }
         }
         if (anyReports("incomplete", true)) {
@@ -108,38 +130,77 @@ public final class AccessCommand implements Subcommand {
         return responses.values().stream().anyMatch(response -> value.equals(response.get(field)));
     }
 
-    private List<Row> rows() {
+    private Stream<Response> each() {
+        return responses.entrySet().stream().map(entry -> new Response(entry.getKey(), entry.getValue()));
+    }
+
+    private <T> Stream<T> all(Function<Response, List<T>> part) {
+        return each().map(part).flatMap(List::stream);
+    }
+
+    private List<Row> rows(String table) {
         Map<String, Row> merged = new TreeMap<>();
-        for (Map<String, Object> response : responses.values()) {
-            for (Map<?, ?> client : list(response, "clients", Map.class)) {
-                List<String> who = list(client, "identities", String.class);
-                for (Map<?, ?> use : list(client, "paths", Map.class)) {
-                    List<Action> actions = list(use, "actions", String.class).stream()
-                            .map(name -> Action.valueOf(name.toUpperCase(Locale.ROOT)))
-                            .toList();
-                    boolean below = (Boolean) use.get("below");
-                    Row row = new Row(who, (String) use.get("path"), below, actions, (Long) use.get("count"));
-                    merged.merge(who + "\0" + row.path() + "\0" + below, row, Row::plus);
-                }
-            }
-        }
+        all(response -> response.rows(table))
+                .forEach(
+                        row -> merged.merge(row.identities() + "\0" + row.path() + "\0" + row.below(), row, Row::plus));
         return List.copyOf(merged.values());
     }
 
-    private void printDraft(Terminal terminal, Draft policy) throws IOException {
-        if (anyReports("mode", "enforce")) {
-            throw new IOException("A server enforces its policy, so a draft would grant what it has refused."
-                    + " Run paddock access without --draft, and add the grants that you want.");
+    private Set<List<String>> started() {
+        return all(response -> response.clients("started")).collect(Collectors.toSet());
+    }
+
+    private void noteClients(String text, Stream<List<String>> clients) {
+        String names = clients.map(client -> String.join(" ", client))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("; "));
+        if (!names.isEmpty()) {
+            notes.add(text + ": " + names);
         }
-        terminal.rawOut().writeBytes(policy.text(warnings).getBytes(UTF_8)); // A policy is UTF-8 in every locale.
+    }
+
+    private void noteMissedStarts(Stream<List<String>> clients) {
+        noteClients(
+                "A start may need more grants. The servers have not seen these clients start",
+                clients.filter(Predicate.not(started()::contains)));
+    }
+
+    private void printDraft(Terminal terminal, Applications applications, List<Row> rows, KnownZnodes znodes)
+            throws IOException {
+        if (each().anyMatch(
+                        response -> response.isEnforced() && response.audited().isEmpty())) {
+            throw new IOException("A server enforces its policy, so a draft would grant what it has refused."
+                    + " To draft another application, add a line such as \"audit ip:10.0.0.5\" to the policy.");
+        }
+        Response base = each().max(Comparator.comparing(Response::isEnforced).thenComparing(Response::hasDetails))
+                .orElseThrow();
+        // The servers still have the observations of earlier audits, including requests that the operator did not
+        // grant.
+        List<Application> audited = applications.of(rows.stream()
+                .filter(row -> !base.isEnforced()
+                        || base.audited().stream().anyMatch(identity -> Grant.appliesTo(identity, row.identities())))
+                .toList());
+        for (Response response : each().toList()) {
+            Duration time = response.observed();
+            notes.add(response.server() + " has observed for " + time.toHours() + " h " + time.toMinutesPart() + " min "
+                    + time.toSecondsPart() + " s, since " + response.since() + "."
+                    + (response.hasDetails() ? "" : " Its release reports no znodes, starts or current grants."));
+        }
+        noteMissedStarts(Stream.concat(
+                audited.stream().flatMap(app -> app.clients().stream()),
+                all(response -> response.clients("connected")).filter(client -> !applications.ignores(client))));
+        Draft policy = new Draft(audited, CurrentPolicy.of(base, warnings), znodes, started());
+        terminal.rawOut()
+                .writeBytes(policy.text(notes, warnings).getBytes(UTF_8)); // A policy is UTF-8 in every locale.
         if (terminal.rawOut().checkError()) {
             throw new IOException("Cannot write the draft to standard output.");
         }
     }
 
     private void printRefusals(Terminal terminal, List<Row> rows) {
-        responses.forEach((server, response) -> terminal.println(server + ": mode " + response.get("mode") + ", policy "
-                + response.get("fingerprint") + " since " + Instant.ofEpochMilli((Long) response.get("since"))));
+        each().forEach(response -> terminal.println(response.server() + ": mode " + response.text("mode") + ", policy "
+                + response.text("fingerprint") + " since " + response.since()));
         Table table = new Table("CLIENT", "REFUSALS", "ACTIONS", "PATH").alignRight("REFUSALS");
         for (Row row : rows) {
             List<String> actions = row.actions().stream().map(Action::text).toList();
@@ -151,11 +212,23 @@ public final class AccessCommand implements Subcommand {
         } else {
             table.print(terminal);
         }
+        noteClients("Recursive watches above their grants get no events of other subtrees", filtered(Action.EVENT));
+        noteClients("Under enforcement, mntr omits the metrics that name znodes", filtered(Action.LIST_PATHS));
+        noteClients(
+                "An audit line leaves these clients unrestricted",
+                all(Response::audited).map(List::of));
+        noteMissedStarts(all(response -> response.clients("connected")));
     }
 
-    private static void printDecision(Terminal terminal, String server, Map<String, Object> response) {
-        String verdict = Boolean.TRUE.equals(response.get("allowed")) ? "allowed" : "refused";
-        String reason = switch (String.valueOf(response.get("reason"))) {
+    private Stream<List<String>> filtered(Action action) {
+        return rows("filtered").stream()
+                .filter(row -> row.actions().contains(action))
+                .map(Row::identities);
+    }
+
+    private static void printDecision(Terminal terminal, Response response) {
+        String verdict = Boolean.TRUE.equals(response.fields().get("allowed")) ? "allowed" : "refused";
+        String reason = switch (response.text("reason")) {
             case "network" -> "by the list of networks";
             case "super_user" -> "for a super user";
             case "public" -> "for every client";
@@ -163,13 +236,9 @@ public final class AccessCommand implements Subcommand {
             case "no_grant" -> "because no grant covers it";
             default -> "by a grant";
         };
-        terminal.println(server + " (mode " + response.get("mode") + "): " + verdict + " " + reason);
-        for (Map<?, ?> rule : list(response, "rules", Map.class)) {
-            terminal.println("  " + response.get("file") + ", line " + rule.get("line") + ": " + rule.get("text"));
+        terminal.println(response.server() + " (mode " + response.text("mode") + "): " + verdict + " " + reason);
+        for (Map<?, ?> rule : response.list("rules", Map.class)) {
+            terminal.println("  " + response.text("file") + ", line " + rule.get("line") + ": " + rule.get("text"));
         }
-    }
-
-    private static <T> List<T> list(Map<?, ?> fields, String name, Class<T> type) {
-        return ((List<?>) fields.get(name)).stream().map(type::cast).toList();
     }
 }

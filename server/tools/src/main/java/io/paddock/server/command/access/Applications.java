@@ -43,7 +43,7 @@ record Applications(List<String> named, List<String> ignored) {
                     .toList();
             boolean isEarly = authenticated.size() == 1 && own.stream().allMatch(Applications::onlyRestoresWatches);
             List<String> client = isEarly ? authenticated.get(0) : seen;
-            if (ignored.stream().noneMatch(identity -> matches(identity, client))) {
+            if (!ignores(client)) {
                 String[] label = nameAndGrantee(client);
                 Application app = byName.computeIfAbsent(
                         label[0], name -> new Application(name, new TreeSet<>(), new ArrayList<>(), new ArrayList<>()));
@@ -57,6 +57,10 @@ record Applications(List<String> named, List<String> ignored) {
             Stream.ofNullable(byName.get(label[0])).forEach(observed -> observed.grantees.add(label[1]));
         }
         return List.copyOf(byName.values());
+    }
+
+    boolean ignores(List<String> client) {
+        return ignored.stream().anyMatch(identity -> matches(identity, client));
     }
 
     /** The servers reveal no hash, so a digest user's grants go to its address. */

@@ -5,7 +5,8 @@ import io.paddock.common.Path;
 import io.paddock.server.command.access.Applications.Application;
 import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Observations.Row;
-import io.paddock.server.policy.PolicyParser;
+import io.paddock.server.read.ZnodeFacts;
+import io.paddock.server.read.ZnodeFacts.Lifetime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,14 +17,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Drafts a policy from observed requests. The grants of two applications never overlap. In each subtree that only one application uses, that
- * application gets the longest prefix that covers its requests. Every other grant is commented out, for the operator to decide. Used once, by one thread.
+ * Adds grants for the observed requests to a policy. The new grants never overlap those of another application. In each subtree that only one
+ * application uses, that application gets the prefix that covers its requests, and the ancestors that hold nothing else. Every other grant is commented
+ * out, for the operator to decide. Used once, by one thread.
  */
 final class Draft {
     /** A use is not {@code needed} if the policy tolerates it on an ancestor of the application's other paths. */
-    private record Use(Path path, boolean below, int permissions, boolean needed) {
+    private record Use(Path path, boolean below, int permissions, boolean needed, boolean readsAcl) {
         boolean changes() {
             return needed && permissions != Acl.READ;
         }
@@ -33,19 +36,37 @@ final class Draft {
             Set.of(Action.EXISTS, Action.WATCH, Action.RESTORE_WATCH, Action.CREATE, Action.DELETE);
     private static final Path RESERVED = Path.of("/zookeeper");
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\v\\x{fffd}]");
+    private static final String REMARKS = "# Remarks of paddock access --draft";
+    /** The owner of a current grant that belongs to no observed application. No application has this name. */
+    private static final String UNOBSERVED = "";
 
     private final List<Application> applications;
+    private final CurrentPolicy current;
+    private final KnownZnodes znodes;
+    private final Set<List<String>> started;
     /** The applications that use a path or its descendants. */
     private final Map<Path, Set<String>> users = new HashMap<>();
     /** The applications that use descendants whose names the servers have not kept. */
     private final Map<Path, Set<String>> usersBelow = new HashMap<>();
 
-    private final List<String> lines = new ArrayList<>(List.of("mode audit"));
+    private final List<String> lines = new ArrayList<>();
+    private final List<Grant> grants;
+    private final Set<String> ownWarnings = new TreeSet<>();
 
-    Draft(List<Application> applications) {
+    /** {@code started} has the clients whose start the servers have observed. */
+    Draft(List<Application> applications, CurrentPolicy current, KnownZnodes znodes, Set<List<String>> started) {
         this.applications = applications;
+        this.current = current;
+        this.znodes = znodes;
+        this.started = started;
+        this.grants = new ArrayList<>(current.grants());
+        current.grants().forEach(this::reserve);
         Set<Path> changed = new HashSet<>();
         applications.forEach(app -> uses(app).stream().filter(Use::changes).forEach(use -> changed.add(use.path)));
+        changed.addAll(changed.stream()
+                .filter(path -> znodes.is(path, Lifetime.EPHEMERAL))
+                .map(Path::parent)
+                .toList());
         for (Application app : applications) {
             for (Use use : uses(app)) {
                 // A znode belongs to its writer, even if others read it.
@@ -59,25 +80,69 @@ final class Draft {
         }
     }
 
-    /** Adds its own warning to the list, and repeats all warnings as comments. */
-    String text(List<String> warnings) {
+    /** A subtree that the current policy lets an application change is taken, even if that application is idle or enforced. */
+    private void reserve(Grant grant) {
+        if (grant.permissions() == Acl.READ) {
+            return;
+        }
+        List<String> observed = applications.stream()
+                .filter(app -> grant.identity().startsWith("digest:")
+                        ? app.clients().stream().anyMatch(grant::appliesTo)
+                        : grant.appliesTo(List.copyOf(app.grantees())))
+                .map(Application::name)
+                .toList();
+        List<String> owners = observed.isEmpty() ? List.of(UNOBSERVED) : observed;
+        lineage(grant.prefix()).forEach(path -> at(users, path).addAll(owners));
+        at(usersBelow, grant.prefix()).addAll(owners);
+    }
+
+    /** Adds its own notes and warnings to the lists, and repeats all of them as comments. */
+    String text(List<String> notes, List<String> warnings) {
         applications.forEach(this::addApplication);
         if (applications.isEmpty()) {
             warnings.add("The servers have seen no application since their start, so the draft grants nothing.");
-        } else if (lines.stream().anyMatch(line -> line.startsWith("# grant "))) {
-            warnings.add(
-                    "Review the grants that are commented out. If several identities are one application, use --app.");
         }
+        warnings.addAll(ownWarnings);
+        warnings.addAll(znodes.unreliableParents(grants));
+        List<String> unused = znodes.children(Path.ROOT).stream()
+                .filter(znode -> znode.lifetime() != Lifetime.MISSING)
+                .map(ZnodeFacts::path)
+                .filter(path -> !path.equals(RESERVED) && !users.containsKey(path))
+                .map(Path::toString)
+                .sorted()
+                .toList();
+        if (!unused.isEmpty()) {
+            notes.add("No observed client uses " + String.join(", ", unused) + ". Idle applications need grants too.");
+        }
+        if (!notes.isEmpty() || !warnings.isEmpty()) {
+            lines.add(REMARKS);
+        }
+        notes.forEach(note -> lines.add("# Note: " + note));
         warnings.forEach(warning -> lines.add("# Warning: " + warning));
-        return lines.stream()
-                .map(line -> UNPRINTABLE.matcher(line).replaceAll("?"))
+        return Stream.concat(
+                        keptLines().stream(),
+                        lines.stream().map(line -> UNPRINTABLE.matcher(line).replaceAll("?")))
                 .collect(Collectors.joining("\n", "", "\nend\n"));
+    }
+
+    /** Omits the remarks of an earlier draft, which are out of date. */
+    private List<String> keptLines() {
+        List<String> kept = new ArrayList<>();
+        boolean isRemark = false;
+        for (String line : current.lines()) {
+            isRemark = line.equals(REMARKS)
+                    || (isRemark && (line.startsWith("# Note: ") || line.startsWith("# Warning: ")));
+            if (!isRemark) {
+                kept.add(line);
+            }
+        }
+        return kept;
     }
 
     private void addApplication(Application app) {
         Map<Path, List<Use>> bySubtree = new TreeMap<>();
-        Map<Path, Integer> shared = new TreeMap<>();
-        lines.addAll(List.of("", "# Application " + app.name()));
+        Map<Path, List<Use>> shared = new TreeMap<>();
+        int start = lines.size();
         for (Use use : uses(app)) {
             Path subtree = ownSubtree(app.name(), use.path);
             if (subtree != null) {
@@ -87,19 +152,57 @@ final class Draft {
                         .filter(shared::containsKey)
                         .findFirst()
                         .orElse(use.path);
-                shared.merge(top, use.permissions, (a, b) -> a | b);
-            } else if ((use.permissions & Acl.CREATE) != 0) {
+                shared.computeIfAbsent(top, first -> new ArrayList<>()).add(use);
+            } else if ((use.permissions & Acl.CREATE) != 0 && !znodes.is(use.path, Lifetime.CONTAINER)) {
                 lines.add("# This shared ancestor must exist as a persistent znode: " + use.path);
             }
         }
         bySubtree.forEach((subtree, uses) -> addOwnGrant(app, subtree, uses));
-        shared.forEach((path, permissions) ->
-                addGrant(app, path, permissions, path.isRoot() ? "covers all znodes" : "other applications use it"));
+        shared.forEach((path, uses) -> addGrant(
+                app,
+                path,
+                permissionsOf(uses),
+                uses,
+                path.isRoot() ? "covers all znodes" : "other applications use it"));
+        lines.subList(start, lines.size()).removeAll(current.lines());
+        if (lines.size() > start) {
+            lines.addAll(start, List.of("", "# Application " + app.name()));
+        }
     }
 
     private void addOwnGrant(Application app, Path subtree, List<Use> uses) {
+        Path prefix = commonPrefix(subtree, uses);
+        if (prefix == null) {
+            return;
+        }
+        // The application may have to create these ancestors at its next start.
+        while (!prefix.equals(subtree) && !RESERVED.isPrefixOf(prefix) && znodes.hasNoSibling(prefix)) {
+            prefix = prefix.parent();
+        }
+        int permissions = permissionsOf(uses) | Acl.READ;
+        if (permissions != Acl.READ) {
+            // Hadoop's elector, for one, compares the ACLs of its znodes at each later start, and repairs them.
+            boolean maySetAcls = !started.containsAll(app.clients())
+                    || uses.stream().anyMatch(Use::readsAcl)
+                    || znodes.anyAtOrBelow(prefix, znode -> !znode.openAcl());
+            permissions |= Acl.CREATE | Acl.DELETE | Acl.WRITE | (maySetAcls ? Acl.ADMIN : 0);
+        }
+        int before = grants.size();
+        addGrant(app, prefix, permissions, uses, null);
+        if (grants.size() > before && !prefix.equals(subtree)) {
+            lines.add(
+                    "# Widen this path if the other znodes in " + prefix.parent() + " belong to this application too.");
+        } else if (grants.size() > before
+                && znodes.is(prefix, Lifetime.EPHEMERAL)
+                && !prefix.parent().isRoot()) {
+            ownWarnings.add("The ephemeral znodes in " + prefix.parent()
+                    + " may get other names at the next start. If their owners are one application, use --app.");
+        }
+    }
+
+    /** Returns null if no use needs a grant. */
+    private static Path commonPrefix(Path subtree, List<Use> uses) {
         Path prefix = null;
-        int permissions = Acl.READ;
         for (Use use : uses) {
             boolean creates = (use.permissions & Acl.CREATE) != 0;
             if (use.needed || creates) {
@@ -111,27 +214,57 @@ final class Draft {
                 }
                 prefix = path;
             }
-            permissions |= use.permissions == Acl.READ ? 0 : use.permissions | Acl.CREATE | Acl.DELETE | Acl.WRITE;
         }
-        if (prefix != null) {
-            addGrant(app, prefix, permissions, null);
-        }
+        return prefix;
     }
 
-    private void addGrant(Application app, Path prefix, int permissions, String objection) {
+    private static int permissionsOf(List<Use> uses) {
+        return uses.stream().mapToInt(Use::permissions).reduce(0, (a, b) -> a | b);
+    }
+
+    private void addGrant(Application app, Path prefix, int permissions, List<Use> uses, String objection) {
+        // Curator's caches create the container that they read, if it has vanished.
+        boolean readsContainer = uses.stream().anyMatch(use -> use.needed && znodes.is(use.path, Lifetime.CONTAINER));
         for (String grantee : app.grantees()) {
-            String line = "grant " + PolicyParser.quote(prefix.toString()) + " " + PolicyParser.quote(grantee) + " "
-                    + PolicyParser.letters(permissions);
+            if (isAlreadyGranted(app, grantee, uses)) {
+                continue;
+            }
+            Grant grant = new Grant(prefix, grantee, permissions | (readsContainer ? Acl.CREATE : 0));
             String reason = objection;
-            if (UNPRINTABLE.matcher(line).find() || prefix.toString().endsWith("*")) {
+            if (UNPRINTABLE.matcher(grant.line()).find() || prefix.toString().endsWith("*")) {
                 reason = "a name has an unprintable character (?) or ends with *";
-            } else if (RESERVED.isPrefixOf(prefix) && permissions != Acl.READ) {
+            } else if (RESERVED.isPrefixOf(prefix) && grant.permissions() != Acl.READ) {
                 reason = "it can change quotas or the membership";
             } else if (reason == null && applications.stream().anyMatch(other -> shares(other, app, grantee))) {
                 reason = "another application has this identity too";
             }
-            lines.add(reason == null ? line : "# " + line + "  # " + reason);
+            if (reason == null) {
+                grants.add(grant);
+                lines.add(grant.line());
+            } else {
+                lines.add("# " + grant.line() + "  # " + reason);
+                ownWarnings.add(
+                        "Review the grants that are commented out. If several identities are one application, use --app.");
+            }
         }
+    }
+
+    private boolean isAlreadyGranted(Application app, String grantee, List<Use> uses) {
+        List<List<String>> clients = app.clients().stream()
+                .filter(client -> Applications.matches(grantee, client))
+                .toList();
+        List<Grant> own = current.grants().stream()
+                .filter(grant -> grant.appliesTo(List.of(grantee))
+                        || (!clients.isEmpty() && clients.stream().allMatch(grant::appliesTo)))
+                .toList();
+        return !own.isEmpty()
+                && uses.stream().filter(Use::needed).allMatch(use -> {
+                    int granted = own.stream()
+                            .filter(grant -> grant.prefix().isPrefixOf(use.path))
+                            .mapToInt(Grant::permissions)
+                            .reduce(0, (a, b) -> a | b);
+                    return (use.permissions & ~granted) == 0;
+                });
     }
 
     private static boolean shares(Application other, Application app, String grantee) {
@@ -163,7 +296,8 @@ final class Draft {
             boolean needed = row.below() || !ancestors.contains(path) || !TOLERATED.containsAll(row.actions());
             int permissions =
                     row.actions().stream().mapToInt(Action::leastGrant).reduce(0, (a, b) -> a | b);
-            uses.add(new Use(path, row.below(), permissions, needed));
+            uses.add(new Use(
+                    path, row.below(), permissions, needed, row.actions().contains(Action.GET_ACL)));
         }
         return uses;
     }

@@ -13,6 +13,7 @@ import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.policy.InvalidPolicy;
+import io.paddock.server.policy.Policy;
 import io.paddock.server.runtime.settings.PolicyFile;
 import io.paddock.server.runtime.settings.SessionSecretFile;
 import io.paddock.server.session.password.InvalidSecrets;
@@ -83,12 +84,24 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
     }
 
     private void policy(Path file, boolean knowsAllSchemes) {
+        if (file == null) {
+            return;
+        }
         try {
-            if (file != null
-                    && !PolicyFile.read(file, new AccessRules(config.access().options()))
-                            .isEnforced()) {
+            Policy policy =
+                    PolicyFile.read(file, new AccessRules(config.access().options()));
+            if (!policy.isEnforced()) {
                 report.warning(Check.ACCESS_POLICY, file, "Audit mode refuses nothing.", "Set mode enforce.");
+            } else if (!policy.audited().isEmpty()) {
+                report.warning(
+                        Check.ACCESS_POLICY,
+                        file,
+                        "An audit line lets its clients reach all znodes.",
+                        "Remove the line once they have their grants.");
             }
+            policy.warnings()
+                    .forEach(warning ->
+                            report.warning(Check.ACCESS_POLICY, file, "In " + warning + ".", "Check that line."));
         } catch (InvalidPolicy e) {
             Severity severity = knowsAllSchemes ? Severity.BLOCKER : Severity.WARNING;
             String remedy = "Correct the file" + (knowsAllSchemes ? "." : ", unless a custom provider has the scheme.");

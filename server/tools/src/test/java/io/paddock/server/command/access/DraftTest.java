@@ -2,6 +2,7 @@ package io.paddock.server.command.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.Path;
 import io.paddock.server.access.AccessRules;
@@ -10,6 +11,8 @@ import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Observations.Row;
 import io.paddock.server.policy.Policy;
 import io.paddock.server.policy.PolicyParser;
+import io.paddock.server.read.ZnodeFacts;
+import io.paddock.server.read.ZnodeFacts.Lifetime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -23,6 +26,91 @@ class DraftTest {
 
     private final List<Row> rows = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<ZnodeFacts> znodes = new ArrayList<>();
+    private CurrentPolicy current = new CurrentPolicy(List.of("mode audit"), List.of());
+    private boolean sawStarts = true;
+
+    @Test
+    void anApplicationGetsTheAncestorsThatHoldNothingElse() {
+        saw(A, "/apps/flink/default/leader", Action.CREATE);
+        znode("/apps", Lifetime.PERSISTENT, 2);
+        znode("/apps/flink", Lifetime.CONTAINER, 1);
+        znode("/apps/flink/default", Lifetime.CONTAINER, 3);
+        znode("/idle", Lifetime.PERSISTENT, 0);
+
+        assertThat(grants()).containsExactly("/apps/flink " + A + " cdrw");
+        assertThat(warnings).isEmpty();
+        assertThat(draft()).contains("other znodes in /apps belong", "No observed client uses /idle.");
+    }
+
+    @Test
+    void aSharedContainerNeedsAChildThatNoApplicationDeletes() {
+        saw(A, "/it's/a", Action.WRITE);
+        saw(B, "/it's/b", Action.WRITE);
+        znode("/it's", Lifetime.CONTAINER, 2);
+        znode("/it's/a", Lifetime.PERSISTENT, 0);
+        assertThat(draft()).contains("shell create '/it'\\''s/.keep'\n");
+
+        warnings.clear();
+        znode("/it's/any", Lifetime.PERSISTENT, 0);
+        assertThat(draft()).doesNotContain("Warning");
+    }
+
+    @Test
+    void missingSharedAncestorsAreCreatedFromTheTop() {
+        saw(A, "/x/y/a", Action.WRITE);
+        saw(B, "/x/y/b", Action.WRITE);
+        znode("/x", Lifetime.MISSING, 0);
+        znode("/x/y", Lifetime.MISSING, 0);
+
+        assertThat(draft()).containsSubsequence("create /x\n", "create /x/y\n");
+    }
+
+    @Test
+    void aLockIsNeverGivenAPersistentChild() {
+        saw(A, "/lock/1", Action.CREATE);
+        saw(B, "/lock/2", Action.CREATE);
+        znode("/lock", Lifetime.CONTAINER, 2);
+        znode("/lock/1", Lifetime.EPHEMERAL, 0);
+
+        assertThat(draft()).contains("use --app", "Grant them that path").doesNotContain(".keep");
+    }
+
+    @Test
+    void aRegistryBelongsToItsMemberAndAReaderMayHaveToCreateIt() {
+        saw(A, "/service/1", Action.CREATE);
+        saw(B, "/service", Action.LIST);
+        znode("/service", Lifetime.CONTAINER, 1);
+        znode("/service/1", Lifetime.EPHEMERAL, 0);
+
+        assertThat(draft()).contains("\ngrant /service " + A + " cdrw\n", "# grant /service " + B + " cr ");
+    }
+
+    @Test
+    void aWriterThatMaySetAclsAtItsStartGetsAdmin() {
+        saw(A, "/a", Action.WRITE, Action.GET_ACL);
+        saw(A, "/b", Action.WRITE);
+        saw(A, "/c", Action.WRITE);
+        saw(A, "/d", Action.GET_ACL);
+        znodes.add(new ZnodeFacts(Path.of("/b/x"), Lifetime.PERSISTENT, 0, false));
+        assertThat(grants().map(line -> line.replace(A + " ", "")))
+                .containsExactly("/a cdrwa", "/b cdrwa", "/c cdrw", "/d r");
+
+        sawStarts = false;
+        assertThat(grants()).contains("/c " + A + " cdrwa", "/d " + A + " r");
+    }
+
+    @Test
+    void theNextApplicationGetsNothingOfAnEnforcedOne() {
+        Grant first = new Grant(Path.of("/apps/a"), A, Acl.ALL);
+        current = new CurrentPolicy(List.of("mode enforce", first.line()), List.of(first));
+        saw(B, "/apps", Action.CREATE);
+        saw(B, "/apps/a/x", Action.WRITE);
+        saw(B, "/apps/b", Action.WRITE);
+
+        assertThat(grants()).containsExactly("/apps/a " + A + " cdrwa", "/apps/b " + B + " cdrw");
+    }
 
     @Test
     void aSharedAncestorIsNotGranted() {
@@ -145,8 +233,15 @@ class DraftTest {
         rows.add(new Row(List.of(identities.split("&", -1)), path, false, List.of(actions), 1));
     }
 
+    private void znode(String path, Lifetime lifetime, int children) {
+        znodes.add(new ZnodeFacts(Path.of(path), lifetime, children, true));
+    }
+
     private String draft(String... apps) {
-        return new Draft(new Applications(List.of(apps), List.of()).of(rows)).text(warnings);
+        Set<List<String>> started =
+                sawStarts ? Set.copyOf(rows.stream().map(Row::identities).toList()) : Set.of();
+        return new Draft(new Applications(List.of(apps), List.of()).of(rows), current, new KnownZnodes(znodes), started)
+                .text(notes, warnings);
     }
 
     private Policy policy(String... apps) {

@@ -66,7 +66,7 @@ class AccessTest {
         String draft = paddock("access --draft");
         assertThat(draft).startsWith("0 mode audit");
 
-        install(draft.substring(2).replace("audit", "enforce"), "policy: enforce", 0, 1);
+        install(policyIn(draft).replace("audit", "enforce"), "policy: enforce", 0, 1);
         assertThat(paddock("access")).startsWith("0 ").contains("allows everything");
         assertThat(paddock("access --explain write /é&1/x digest:ann ip:127.0.0.1"))
                 .startsWith("0 ")
@@ -81,6 +81,48 @@ class AccessTest {
         assertThat(paddock("doctor --json 127.0.0.1:" + ports.get(0)))
                 .contains("treeBytes")
                 .doesNotContain("open-acl", "access-policy");
+    }
+
+    @Test
+    void theNextApplicationIsDraftedIntoTheEnforcedPolicy() throws Exception {
+        String kept = "mode enforce # since May\ngrant /old digest:" + AccessList.digestId("old", "secret")
+                + " cdrw\ngrant /old \"x509:CN=old, O=Shop\" r\naudit ip:127.0.0.1\n";
+        start(kept + "end\n", kept + "end\n");
+        try (Client client = Client.builder("127.0.0.1:" + ports.get(1)).open()) {
+            client.blocking().create(NewNode.persistent("/next"));
+        }
+        String draft = paddock("access --draft");
+        assertThat(draft)
+                .startsWith("0 " + kept)
+                .contains("\ngrant /next ip:127.0.0.1 cdrw\n", "has observed for 0 h", "line 3: the identity never")
+                .doesNotContain("not seen");
+        assertThat(paddock("access --explain read /old x509:CN=old, O=Shop"))
+                .startsWith("3 ")
+                .contains("no grant", "write x509:CN=old,O=Shop");
+        assertThat(paddock("doctor --json " + folder.resolve("0/zoo.cfg"))).contains("An audit line", "line 3");
+
+        install(policyIn(draft), "policy: enforce", 0, 1);
+        Eventually.eventually(PATIENCE, () -> assertThat(paddock("access")).startsWith("0 "));
+        assertThat(policyIn(paddock("access --draft")))
+                .containsOnlyOnce("grant /next")
+                .containsOnlyOnce("server 0 has observed");
+
+        install("", "reload failed", 0, 1);
+        assertThat(paddock("access --draft")).startsWith("1 ").contains("Run this command on a server");
+    }
+
+    @Test
+    void aDraftWithoutTheFileKeepsTheGrantsAndNetworks() throws Exception {
+        String kept = "mode audit\nnetwork 127.0.0.1\nnetwork ::1\ngrant \"/a b\" ip:10.0.0.1 r\n";
+        start(kept + "end", kept + "end");
+        install("", "reload failed", 0, 1);
+
+        assertThat(policyIn(paddock("access --draft"))).startsWith(kept);
+    }
+
+    /** Omits the exit code and standard error. */
+    private static String policyIn(String output) {
+        return output.substring(2, output.indexOf("\nend\n")) + "\nend\n";
     }
 
     @Test
@@ -105,6 +147,7 @@ class AccessTest {
 
     private void start(String... policies) throws Exception {
         StringBuilder common = new StringBuilder("initLimit=10\nsyncLimit=5\nadmin.enableServer=false\n");
+        common.append("authProvider.x509=org.apache.zookeeper.server.auth.X509AuthenticationProvider\n");
         common.append("DigestAuthenticationProvider.superDigest=").append(AccessList.digestId("super", "power"));
         for (int id = 0; id < policies.length; id++) {
             ports.add(FreePorts.one());
@@ -137,11 +180,12 @@ class AccessTest {
         }
     }
 
-    /** Returns the exit code and the output. */
+    /** Returns the exit code and the output. A space after a comma does not end an argument. */
     private String paddock(String command) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Map<String, String> environment =
                 Map.of("ZOO_AUTH", "digest super:power", "PADDOCK_CONFIG", folder + "/0/zoo.cfg");
-        return PaddockMain.run(new Terminal(out, out, environment), command.split(" ", -1)) + " " + out.toString(UTF_8);
+        return PaddockMain.run(new Terminal(out, out, environment), command.split("(?<!,) ", -1)) + " "
+                + out.toString(UTF_8);
     }
 }
