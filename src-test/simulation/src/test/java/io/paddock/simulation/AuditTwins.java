@@ -9,6 +9,7 @@ import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.Multi;
@@ -108,13 +109,14 @@ final class AuditTwins {
     private ClientRequest randomRequest(int earlierXid, long earlierZxid) {
         List<Path> one = List.of(any(PATHS));
         List<Path> none = List.of();
-        return switch (luck.below(12)) {
+        return switch (luck.below(16)) {
             case 0 ->
                 any(List.of(new GetEphemerals(Path.ROOT), new GetWriteResult(earlierXid, OpCode.CREATE, earlierZxid)));
             case 1 -> new SetWatches(OpCode.SET_WATCHES2, earlierZxid, none, none, none, one, none, earlierZxid);
             case 2 -> new SetWatches(OpCode.SET_WATCHES2, earlierZxid, none, none, none, none, one, earlierZxid);
-            case 3 -> randomWrite();
-            case 4, 5, 6 -> new Multi(List.of(randomWrite(), randomWrite()));
+            case 3 -> new GetAcl(any(List.of(APPS, HOME)));
+            case 4, 5, 6 -> randomWrite();
+            case 7, 8, 9 -> new Multi(List.of(randomWrite(), randomWrite()));
             default -> any(TenantRequests.at(one.get(0)));
         };
     }

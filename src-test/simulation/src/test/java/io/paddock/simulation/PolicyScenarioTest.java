@@ -179,6 +179,17 @@ class PolicyScenarioTest {
     }
 
     @Test
+    void anAuthenticationResumesRestoredWatchesAtOnce() {
+        a.send(dataWatches(0, OF_B));
+        tenants.settle();
+        a.expect(Set.of(), Set.copyOf(Tenant.HOMES));
+        a.send(TenantStage.PASSWORD);
+        tenants.settle();
+
+        assertThat(a.events).containsExactly("NODE_DATA_CHANGED " + OF_B);
+    }
+
+    @Test
     void aNewGrantResumesRestoredWatchesAtTheNextPing() {
         tenants.revoke();
         a.send(dataWatches(0, LENT));
