@@ -28,7 +28,11 @@ final class Refusal extends RuntimeException {
         }
         return switch (error) {
             case NO_NODE -> new Refusal(HttpResponseStatus.NOT_FOUND, code, "The znode does not exist.");
-            case NO_AUTH -> new Refusal(HttpResponseStatus.FORBIDDEN, code, "The znode's ACL denies this operation.");
+            case NO_AUTH ->
+                new Refusal(
+                        HttpResponseStatus.FORBIDDEN,
+                        code,
+                        "The access policy, if there is one, or an ACL denies this operation.");
             case BAD_VERSION ->
                 new Refusal(HttpResponseStatus.CONFLICT, code, "Version conflict: another client changed the znode.");
             case NODE_EXISTS -> new Refusal(HttpResponseStatus.CONFLICT, code, "The znode already exists.");

@@ -137,7 +137,7 @@ export async function askDelete(path) {
       // The parent of an unlisted znode cannot be deleted, so the deletion would stop halfway.
       const unlisted = (await ask('descendants', { path })).count + 1 - all.length;
       if (unlisted > 0) {
-        throw new Error(`The console could not list ${counted(unlisted, 'znode', 'znodes')}. Either an ACL denies reading, or another client is`
+        throw new Error(`The console could not list ${counted(unlisted, 'znode', 'znodes')}. The access policy or an ACL denies reading, or another client is`
           + ' creating znodes here. Nothing was deleted.');
       }
       const bytesMax = (await ask('limits')).bodyBytesMax / 2;
