@@ -24,6 +24,17 @@ groups:
           summary: The ensemble {{ or $labels.paddock_ensemble $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }} has no quorum, or none of its servers can be scraped.
           runbook: docs/runbooks/no-quorum.md
 
+      - alert: PaddockSecondEnsemble
+        expr: >-
+          second_ensemble_servers > 0
+          and on (job, namespace, instance) paddock:up
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The server {{ $labels.instance }} hears of a second ensemble that serves other data since a recovery (split brain).
+          runbook: docs/runbooks/no-quorum.md
+
       # A rolling restart keeps some voter missing nearly all the time. So the alert is silent while the leader has lately seen each
       # follower: it has a learner_lag for each one that is in sync.
       - alert: PaddockVoterMissing

@@ -23,6 +23,8 @@ tests:
       - {series: 'synced_followers{job="p", instance="ok"}', values: 2+0x70}
       - {series: 'server_ready{job="p", instance="bad"}', values: 0+0x70}
       - {series: 'server_ready{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'second_ensemble_servers{job="p", instance="bad"}', values: 2+0x70}
+      - {series: 'second_ensemble_servers{job="p", instance="ok"}', values: _x3 1 stale}
       - {series: 'unplanned_elections{job="p", instance="bad"}', values: 0+0.4x70}
       - {series: 'unplanned_elections{job="p", instance="ok"}', values: 0+0.3x70}
       - {series: 'digest_mismatches_count{job="p", instance="bad"}', values: 0+1x70}
@@ -125,6 +127,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockCorruptData", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockSecondEnsemble", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockWatchesRefused", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockTreeFull", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockClientAtSpaceLimit", instance="bad"}', value: 1}
@@ -138,6 +141,7 @@ tests:
           - {labels: '{alertname="PaddockRepeatedElections", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockCorruptData", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockSecondEnsemble", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowWrites", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowReads", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowFsync", instance="bad"}', value: 1}

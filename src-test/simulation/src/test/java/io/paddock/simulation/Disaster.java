@@ -5,6 +5,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.HistoryReplacement;
 import io.paddock.server.storage.recovery.QuorumRecovery;
+import io.paddock.server.storage.recovery.RecoveryJoin;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotReader;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The operator's tools on simulated disks, and the clients that check their result (S17). */
 final class Disaster {
@@ -24,8 +27,13 @@ final class Disaster {
     private final Witness witness;
     private final List<Probe> sessions = new ArrayList<>();
     private final List<Probe.Request> locks = new ArrayList<>();
+
+    /** The locks that were requested in the history that the operator has chosen last, by path. */
+    private final Map<String, Probe.Request> kept = new TreeMap<>();
+
     private List<Probe> oldSessions = List.of();
     private long oldToken;
+    private long leastEpoch;
     private GhostNode origin;
 
     Disaster(Stage stage) {
@@ -46,7 +54,12 @@ final class Disaster {
         }
         sessions.add(session);
         Probe.Request lock = session.createEphemeral("/lock" + sessions.size());
-        locks.add(lock);
+        if (!witness.isAbandoned(peer.durable())) {
+            locks.add(lock);
+        }
+        if (isRecovered(peer)) {
+            kept.put("/lock" + sessions.size(), lock);
+        }
         stage.simulation().runUntil(500, lock::answered);
         return tokenOf(lock);
     }
@@ -57,6 +70,7 @@ final class Disaster {
 
     /** All sessions and tokens so far belong to the history that is given up. */
     void giveUp() {
+        kept.clear();
         oldSessions = List.copyOf(sessions);
         oldToken = locks.stream().mapToLong(Disaster::tokenOf).max().orElse(0);
     }
@@ -75,8 +89,8 @@ final class Disaster {
             recovery.compareWith(
                     other.toString(), other.serves(), other.replica().historyReport());
         }
-        long epoch =
-                recovery.chooseEpoch(survivor.ensemble(), 0, survivor.clock().wallMs());
+        long epoch = recovery.chooseEpoch(
+                survivor.ensemble(), leastEpoch, survivor.clock().wallMs());
         Ensemble members = QuorumRecovery.members(
                 survivor.ensemble().peers(), voters, stage.simulation().world().membersChange(), epoch);
         List<Ensemble> written = new ArrayList<>();
@@ -98,14 +112,62 @@ final class Disaster {
         return finished;
     }
 
+    /** Later recoveries and restores pass this {@code --epoch}. */
+    void useEpoch(long least) {
+        leastEpoch = least;
+    }
+
+    /** Runs {@code paddock recover --epoch} on a stopped server, which turns out to be the wrong one. */
+    void recoverInVain(SimPeer peer, List<Long> voters, long epoch) throws IOException {
+        SimDisk disk = peer.storage().disk();
+        Ensemble members = QuorumRecovery.members(
+                peer.ensemble().peers(), voters, stage.simulation().world().membersChange(), epoch);
+        QuorumRecovery recovery = new QuorumRecovery(
+                disk.durableCopy(), SimStorage.DIRECTORIES, peer.storage().reloadOptions());
+        runTool(peer, NO_CRASH, () -> recovery.apply(disk, epoch, members, peer::edit));
+        peer.replacedOffline(witness.abandons(Zxid.of(epoch, 0)));
+    }
+
+    /**
+     * Stops the server and runs {@code paddock recover --join}, again if the power fails. Returns whether the server has joined. The operator stops at a
+     * preview that would abandon the chosen recovery.
+     */
+    boolean join(SimPeer peer, SimPeer source, boolean discard, int crashAfter) throws IOException {
+        peer.kill("joins");
+        peer.storage().crash();
+        SimDisk disk = peer.storage().disk();
+        RecoveryJoin join = new RecoveryJoin(
+                disk.durableCopy(), SimStorage.DIRECTORIES, peer.storage().reloadOptions());
+        if (!source.isUp() || !join.mayJoin(source.replica().historyReport(), source.serves())) {
+            return false;
+        }
+        RecoveryJoin.Effect effect = join.effect(source.replica().historyReport(), source.serves());
+        if (effect == RecoveryJoin.Effect.DISCARDS_WRITES && !discard) {
+            return false;
+        } else if (effect != RecoveryJoin.Effect.KEEPS_DATA && isRecovered(peer) && !peer.isBlank()) {
+            if (peer.currentEpochOnDisk() > Zxid.epoch(origin.zxid) + 1) {
+                throw new Broken("S17", "a join would set the served data of " + peer + " aside");
+            }
+            return false;
+        }
+        peer.edit(source.ensemble());
+        if (effect == RecoveryJoin.Effect.KEEPS_DATA) {
+            return true;
+        }
+        peer.emptiedOffline();
+        return runTool(peer, crashAfter, () -> join.setDataAside(disk, source.ensemble(), peer.sid()))
+                || join(peer, source, discard, NO_CRASH);
+    }
+
     /** Runs {@code backup restore} on a stopped server, and returns whether it has finished. */
     boolean restore(SimPeer peer, SimSnapshot backup, int crashAfter) throws IOException {
         Tree tree = treeOf(backup);
         HistoryReplacement.endSessions(tree);
         HistoryReplacement replacement = new HistoryReplacement(peer.storage().disk(), SimStorage.DIRECTORIES);
-        long epoch = replacement
+        long usual = replacement
                 .epochsFor(tree, Zxid.epoch(tree.lastZxid()), tree.newestTimeMs())
                 .usual();
+        long epoch = Math.max(usual, leastEpoch);
         if (origin == null || origin.zxid != Zxid.of(epoch, 0)) {
             giveUp();
             origin = witness.restarts(Zxid.of(epoch, 0), peer.ensemble());
@@ -149,7 +211,10 @@ final class Disaster {
     /** No server may have the new epoch on its disk without the new history. */
     void requireEpochContained() {
         for (SimPeer peer : stage.simulation().peers().values()) {
-            if (!isRecovered(peer) && !peer.isBlank() && peer.acceptedEpochOnDisk() >= Zxid.epoch(origin.zxid)) {
+            if (!isRecovered(peer)
+                    && !witness.isAbandoned(peer.durable())
+                    && !peer.isBlank()
+                    && peer.acceptedEpochOnDisk() >= Zxid.epoch(origin.zxid)) {
                 throw new Broken("S17", peer + " has epoch " + peer.acceptedEpochOnDisk() + " and the old history");
             }
         }
@@ -172,6 +237,11 @@ final class Disaster {
                 }
             }
             requireHigherToken(peer);
+            kept.forEach((path, lock) -> {
+                if (tokenOf(lock) > 0 && !stage.has(peer, path)) {
+                    throw new Broken("S17", peer + " has lost the acknowledged " + path);
+                }
+            });
         }
     }
 

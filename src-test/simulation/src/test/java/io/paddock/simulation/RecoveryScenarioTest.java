@@ -7,10 +7,13 @@ import io.paddock.common.Zxid;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.OtherHistories;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.history.EpochMargin;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -19,9 +22,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** {@code paddock recover} and the two kinds of restore (H52, S17, L2). */
+/** {@code paddock recover} and the two kinds of restore (H52, H54, H55, S17, L2). */
 class RecoveryScenarioTest {
 
+    private static final Ensemble USUAL = Members.majority(3, 0);
     private static final List<Long> ALL = List.of(1L, 2L, 3L);
 
     private Stage stage;
@@ -255,7 +259,193 @@ class RecoveryScenarioTest {
         stage.peer(1).crash();
         stage.pass(10_000);
         recover(2, ALL);
-        stage.peer(1).edit(stage.peer(2).ensemble());
+        stage.boot(2);
+        assertThat(join(1, 2, false))
+                .as("server 1 has served writes that server 2 never saw")
+                .isFalse();
+        assertThat(join(1, 2, true)).isTrue();
+        requireAllRecovered();
+    }
+
+    private boolean join(long sid, long source, boolean discard) throws IOException {
+        return disaster.join(stage.peer(sid), stage.peer(source), discard, Disaster.NO_CRASH);
+    }
+
+    private void restartWith(Ensemble list, long... sids) {
+        for (long sid : sids) {
+            stage.peer(sid).kill("gets another zoo.cfg");
+            stage.peer(sid).edit(list);
+        }
+        stage.boot(sids);
+    }
+
+    /** Server 1 is the only voter, and the others observe. Returns their list. */
+    private Ensemble recoverWithOneVoter() throws IOException {
+        loseEnsemble();
+        recover(1, List.of(1L));
+        restartWith(stage.peer(1).ensemble(), 1, 2, 3);
+        requireAllRecovered();
+        return stage.peer(1).ensemble();
+    }
+
+    @Test
+    void theUsualListElectsNoLeaderWithoutTheRecoveredVoters() throws IOException {
+        recoverWithOneVoter();
+        stage.isolate(1);
+        restartWith(USUAL, 2, 3);
+        assertThat(disaster.tryLock(stage.peer(1))).isPositive();
+        stage.pass(10_000);
+        assertThat(peers.subList(1, 3)).noneMatch(SimPeer::serves);
+        stage.mend();
+        restartWith(USUAL, 1);
+        requireAllRecovered();
+    }
+
+    @Test
+    void aRollingRestartWithTheUsualListEndsTheRecovery() throws IOException {
+        recoverWithOneVoter();
+        for (long sid = 3; sid > 0; sid--) {
+            restartWith(USUAL, sid);
+            requireAllRecovered();
+        }
+        peers.forEach(SimPeer::crash);
+        stage.boot(2, 3);
+        disaster.requireRecovered(peers.subList(1, 3));
+    }
+
+    @Test
+    void theRecoveredListCannotReturnAtAnyMomentOfTheWayBack() throws IOException {
+        for (int step = 0; step < 40; step++) {
+            Ensemble recovered = recoverWithOneVoter();
+            restartWith(USUAL, 1, 2, 3);
+            stage.peer(1).storage().losePowerAfter(step);
+            stage.simulation().runUntil(1_000, () -> !stage.peer(1).isUp());
+            stage.isolate(1);
+            restartWith(recovered, 1);
+            stage.pass(5_000);
+            peers.forEach(disaster::tryLock);
+            stage.mend();
+            restartWith(USUAL, 1);
+            requireAllRecovered();
+        }
+    }
+
+    @Test
+    void aLeaderRecordsTheUsualListToo() throws IOException {
+        Ensemble recovered = recoverWithOneVoter();
+        stage.isolate(1);
+        disaster.tryLock(stage.peer(1));
+        restartWith(USUAL, 1, 2, 3);
+        stage.mend();
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(1);
+        stage.isolate(1);
+        restartWith(recovered, 1);
+        stage.pass(5_000);
+        assertThat(stage.peer(1).serves()).isFalse();
+    }
+
+    /** The first attempt on server 3 has that epoch. Servers 1 and 2 serve the second. */
+    private void recoverTwice(long abandonedEpoch) throws IOException {
+        loseEnsemble();
+        disaster.recoverInVain(stage.peer(3), ALL, abandonedEpoch);
+        recover(1, ALL);
+        stage.boot(1, 2);
+        disaster.requireRecovered(peers.subList(0, 2));
+    }
+
+    @Test
+    void anAbandonedRecoveryNeitherReplacesNorBlocksOneThatHasServed() throws IOException {
+        recoverTwice(9_000);
+        stage.boot(3);
+        stage.pass(5_000);
+        assertThat(otherHistories(3)).anyMatch(OtherHistories.Server::serves);
+        restartWith(USUAL, 1, 2);
+        disaster.requireRecovered(peers.subList(0, 2));
+        assertThat(join(2, 3, false)).as("a join on the wrong server").isFalse();
+    }
+
+    @Test
+    void aJoinEndsAnAbandonedRecoveryAfterACrashAtEveryStep() throws IOException {
+        for (int step = 0; step < 20; step++) {
+            recoverTwice(step % 3 == 0 ? 2_000 : 9_000);
+            assertThat(disaster.join(stage.peer(3), stage.peer(1), false, step)).isTrue();
+            requireAllRecovered();
+            assertThat(stage.peer(3).storage().files()).contains("before-restore-2");
+        }
+    }
+
+    @Test
+    void aRecoveryThatHasServedForbidsARepeatOfTheAbandonedOne() throws IOException {
+        recoverTwice(9_000);
+        stage.peer(2).crash();
+        stage.await("the loss of the quorum", () -> !stage.peer(1).serves());
+        assertThatThrownBy(() -> disaster.recover(stage.peer(3), ALL, peers.subList(0, 1), Disaster.NO_CRASH))
+                .hasMessageContaining("It has served");
+    }
+
+    @Test
+    void theDynamicListOfAnAbandonedRecoveryDoesNotSpread() throws IOException {
+        stage = Stage.ofChangingMembers(3, 1);
+        disaster = new Disaster(stage);
+        peers = ALL.stream().map(stage::peer).toList();
+        stage.boot(1, 2, 3);
+        disaster.tryLock(stage.leaderOf(1, 2, 3));
+        stage.pass(100);
+        peers.forEach(SimPeer::crash);
+        disaster.recoverInVain(stage.peer(3), List.of(2L, 3L), 9_000);
+        recover(1, ALL);
+        stage.boot(1, 2);
+        stage.leaderOf(1, 2);
+        stage.peer(3).wipe();
+        stage.boot(3);
+        restartWith(stage.peer(1).ensemble(), 1, 2);
+        stage.pass(5_000);
+        assertThat(stage.peer(2).ensemble().voters()).isEqualTo(ALL);
+    }
+
+    private List<OtherHistories.Server> otherHistories(long sid) {
+        return stage.peer(sid).replica().participation().otherHistories();
+    }
+
+    @Test
+    void bothLeadersHearOfASecondEnsembleUntilItEnds() throws IOException {
+        loseEnsemble();
+        recover(1, List.of(1L));
+        stage.isolate(1);
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        restartWith(stage.peer(1).ensemble(), 1);
+        stage.pass(1_000);
+        stage.mend();
+        stage.pass(60_000);
+        assertThat(otherHistories(1))
+                .containsExactly(new OtherHistories.Server(2, 0, true), new OtherHistories.Server(3, 0, true));
+        assertThat(otherHistories(3)).singleElement().matches(OtherHistories.Server::serves);
+        peers.subList(1, 3).forEach(SimPeer::crash);
+        stage.pass(30_000);
+        assertThat(otherHistories(1)).isEmpty();
+    }
+
+    @Test
+    void aNewVoterJoinsAtTheHighestEpoch() throws IOException {
+        loseEnsemble();
+        disaster.useEpoch(EpochMargin.EPOCH_MAX);
+        recover(1, ALL);
+        stage.boot(1, 2);
+        stage.leaderOf(1, 2);
+        restartWith(USUAL, 1, 2);
+        stage.leaderOf(1, 2);
+        stage.peer(3).wipe();
+        stage.peer(3).storage().initialize();
+        requireAllRecovered();
+    }
+
+    @Test
+    void aServerThatMissedARestoreJoinsAtTheHighestEpoch() throws IOException {
+        loseEnsemble();
+        disaster.useEpoch(EpochMargin.EPOCH_MAX);
+        disaster.restore(stage.peer(1), backup, Disaster.NO_CRASH);
+        disaster.restore(stage.peer(2), backup, Disaster.NO_CRASH);
         requireAllRecovered();
     }
 

@@ -2,6 +2,8 @@ package io.paddock.simulation;
 
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,12 +15,27 @@ class RecoverySeedsTest {
     private Disaster disaster;
     private List<SimPeer> peers;
 
+    /** Every list that a server's file has had, or that another server could have given it. */
+    private final List<Ensemble> lists = new ArrayList<>();
+
+    /** The witness knows transactions by their zxids, so recoveries that cannot see each other get epochs far apart. */
+    private long usedEpoch;
+
     @Test
     void aRecoveredHistorySurvivesCrashesAndReturningServers() {
+        runSeeds(false);
+    }
+
+    @Test
+    void aRecoveredHistorySurvivesItsOperatorsMistakes() {
+        runSeeds(true);
+    }
+
+    private void runSeeds(boolean withMistakes) {
         long first = Long.getLong("recovery.seed", 1);
         for (long seed = first; seed < first + Long.getLong("recovery.seeds", 25); seed++) {
             try {
-                run(seed);
+                run(seed, withMistakes);
             } catch (IOException | RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "-Drecovery.seed=" + seed + ": " + e + "\n"
@@ -28,7 +45,7 @@ class RecoverySeedsTest {
         }
     }
 
-    private void run(long seed) throws IOException {
+    private void run(long seed, boolean withMistakes) throws IOException {
         luck = new Luck(seed).fork();
         int voters = (int) luck.between(3, 5);
         int observers = luck.below(4);
@@ -43,14 +60,120 @@ class RecoverySeedsTest {
         peers.forEach(SimPeer::boot);
         stage.pass(5_000);
         peers.forEach(disaster::tryLock);
+        lists.clear();
+        lists.add(peers.get(0).ensemble());
+        usedEpoch = 0;
         for (long recoveries = luck.between(1, 2); recoveries > 0; recoveries--) {
             SimPeer survivor = any();
             stage.await("the survivor has data", () -> survivor.durable().zxid > 0);
             survivor.crash();
             survivor.keepDown(true);
             disturb(luck.below(8));
-            recoverOn(survivor);
+            if (withMistakes) {
+                recoverWithMistakes(survivor);
+            } else {
+                recoverOn(survivor);
+            }
         }
+        if (withMistakes && !dynamic) {
+            // The usual list may have the recovered voters as observers.
+            if (observers > 0) {
+                changeList(Members.majority(peers.size(), 0));
+            }
+            changeList(Members.majority(voters, observers));
+        }
+    }
+
+    private void recoverWithMistakes(SimPeer survivor) throws IOException {
+        peers.stream().filter(peer -> luck.chance(0.6)).forEach(SimPeer::crash);
+        SimPeer wrong = any();
+        if (wrong != survivor && !wrong.isBlank() && wrong.durable().zxid > 0 && luck.chance(0.7)) {
+            wrong.crash();
+            wrong.keepDown(true);
+            disaster.recoverInVain(wrong, someVoters(wrong), usedEpoch + (luck.chance(0.7) ? 190_000 : 10_000));
+            lists.add(wrong.ensemble());
+        }
+        disaster.useEpoch(usedEpoch + 20_000);
+        usedEpoch += 200_000;
+        while (!disaster.recover(survivor, someVoters(survivor), List.of(), luck.below(80)) || luck.chance(0.2)) {
+            lists.add(survivor.ensemble());
+        }
+        lists.add(survivor.ensemble());
+        peers.forEach(peer -> peer.keepDown(false));
+        for (int round = 0; round < 8; round++) {
+            survivor.boot();
+            for (SimPeer peer : peers) {
+                takeSomeStep(peer, survivor);
+            }
+            disturb(3);
+        }
+        finishByTheRunbook();
+    }
+
+    private List<Long> someVoters(SimPeer survivor) {
+        double share = luck.below(3) / 2.0;
+        return peers.stream()
+                .filter(peer -> peer == survivor || luck.chance(share))
+                .map(SimPeer::sid)
+                .toList();
+    }
+
+    /** The operator skips, repeats and swaps the steps, runs them on any server against any other, and reverts files. */
+    private void takeSomeStep(SimPeer peer, SimPeer survivor) throws IOException {
+        switch (luck.below(10)) {
+            case 0, 1, 2 -> disaster.join(peer, survivor, false, luck.below(30));
+            case 3 -> disaster.join(peer, any(), false, luck.below(30));
+            case 4 -> restartWith(peer, lists.get(0));
+            case 5 -> restartWith(peer, lists.get(luck.below(lists.size())));
+            default -> {}
+        }
+        if (luck.chance(0.7)) {
+            peer.boot();
+        }
+    }
+
+    private static void restartWith(SimPeer peer, Ensemble list) {
+        peer.kill("gets another zoo.cfg");
+        peer.edit(list);
+        peer.boot();
+    }
+
+    /** The operator puts back the list that the data was last served with, and joins every server to it. */
+    private void finishByTheRunbook() throws IOException {
+        stage.mend();
+        peers.forEach(SimPeer::crash);
+        peers.forEach(peer -> peer.storage().losePowerAfter(Disaster.NO_CRASH));
+        SimPeer newest = peers.stream()
+                .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())
+                .max(Comparator.comparing(SimPeer::currentEpochOnDisk))
+                .orElseThrow();
+        List<Ensemble> recorded = newest.storage().recordedLists();
+        restartWith(newest, recorded.get(recorded.size() - 1));
+        for (SimPeer peer : peers) {
+            if (peer != newest) {
+                disaster.join(peer, newest, true, luck.below(30));
+            }
+        }
+        newest.crash();
+        stage.pass(1_000);
+        peers.forEach(SimPeer::boot);
+        stage.pass(12_000);
+        disaster.requireRecovered(peers);
+        stage.pass(100);
+    }
+
+    /** A rolling restart in any order, without waiting, and with faults. */
+    private void changeList(Ensemble list) {
+        List<SimPeer> left = new ArrayList<>(peers);
+        while (!left.isEmpty()) {
+            restartWith(left.remove(luck.below(left.size())), list);
+            disturb(luck.below(3));
+        }
+        stage.mend();
+        peers.forEach(peer -> peer.storage().losePowerAfter(Disaster.NO_CRASH));
+        peers.forEach(SimPeer::boot);
+        stage.pass(12_000);
+        disaster.requireRecovered(peers);
     }
 
     /** The other servers are out of the tool's reach. Some keep running, and may even have a leader. */

@@ -402,8 +402,15 @@ final class SimPeer implements Party {
         ghosts.lost();
     }
 
+    /** An offline tool has moved its history and its epochs aside. */
+    void emptiedOffline() {
+        storage.emptied();
+        forgetHistory();
+    }
+
     /** An offline tool has replaced its files with this history. */
     void replacedOffline(GhostNode node) {
+        wiped = false;
         ghosts.replaced(node, node.zxid);
         storage.recovered(node);
     }

@@ -52,6 +52,7 @@ import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecordedVoters;
 import io.paddock.server.zab.wire.Touch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -166,6 +167,7 @@ final class SimProcess implements PeerWorld {
         if (state.shortened()) {
             history.withhold();
         }
+        history.voters(storage.loadVoters());
         history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();
         Configuration members = world.membersChange()
@@ -644,6 +646,12 @@ final class SimProcess implements PeerWorld {
         driver.flushAppends();
         ghosts.cut(zxid);
         storage.truncate(zxid, ghosts.logged(), replica.tree().lastZxid() > zxid);
+    }
+
+    @Override
+    public void persistVoters(RecordedVoters voters) {
+        driver.flushAppends();
+        storage.persistVoters(voters);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.paddock.simulation;
 
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.SimDisk;
@@ -20,6 +21,7 @@ import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.recovery.VotersFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -33,6 +35,7 @@ import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -395,6 +398,11 @@ final class SimStorage {
     void wipe() {
         stop();
         replaceDisk();
+        emptied();
+    }
+
+    /** The history and both epochs are gone. */
+    void emptied() {
         durable = world.witness().root();
         acceptedEpoch = 0;
         currentEpoch = 0;
@@ -507,6 +515,26 @@ final class SimStorage {
             });
         });
         cutting = true;
+    }
+
+    /** The lists in {@code paddock.voters}; empty unless the data was recovered. */
+    List<Ensemble> recordedLists() {
+        try {
+            return new VotersFile(disk, DIRECTORY).read().lists();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    RecordedVoters loadVoters() {
+        return keeper.loadVoters();
+    }
+
+    void persistVoters(RecordedVoters voters) {
+        add(() -> {
+            force();
+            keeper.persistVoters(voters);
+        });
     }
 
     void persistEpochs(long accepted, long current) {

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * Sees everything and forgets nothing: which transactions were ever made, which are committed, who led when. Holds the
@@ -79,9 +80,13 @@ final class Witness {
     private GhostNode committed = root;
 
     private long established;
+    private long newestEpoch;
 
     /** The start of the history that an operator has put in the place of the old one; the root if none has. Old servers may go their own way. */
     private GhostNode origin = root;
+
+    /** The starts of the recoveries that the operator has abandoned. Their servers may go their own way too, in any epoch. */
+    private final List<GhostNode> abandoned = new ArrayList<>();
 
     Witness(Ensemble ensemble, boolean membersChange, TreeMap<Long, Party> parties) {
         this.quorums = ensemble;
@@ -109,7 +114,7 @@ final class Witness {
 
     /** An operator starts a new history at that zxid. From now on, only that history has commits. */
     GhostNode restarts(long zxid, Ensemble members) {
-        if (labels.containsKey(zxid) || byZxid.ceilingKey(zxid) != null) {
+        if (labels.containsKey(zxid) || !byZxid.tailMap(zxid).values().stream().allMatch(this::isAbandoned)) {
             throw new Broken("S17", "the new history starts at " + Zxid.toHex(zxid) + ", which another has reached");
         }
         origin = root.then(zxid, 0, 0);
@@ -121,17 +126,31 @@ final class Witness {
         return origin;
     }
 
+    /** An operator starts a history at that zxid, and then decides for another. */
+    GhostNode abandons(long zxid) {
+        GhostNode start = root.then(zxid, 0, 0);
+        labels.put(zxid, start);
+        initial.put(Zxid.epoch(zxid), start);
+        abandoned.add(start);
+        return start;
+    }
+
+    boolean isAbandoned(GhostNode node) {
+        return !abandoned.isEmpty() && abandoned.contains(node.ancestor(1));
+    }
+
     /** All disks are lost, and the same backup is restored again. */
     void returnsToOrigin() {
         committed = origin;
     }
 
     boolean isGivenUp(GhostNode node) {
-        return node.zxid < origin.zxid;
+        return node.zxid < origin.zxid || isAbandoned(node);
     }
 
     void replacesOnDisk(SimPeer peer, GhostNode before, GhostNode after) {
-        if (origin.isPrefixOf(before) && !origin.isPrefixOf(after)) {
+        boolean isUnusedCopy = before == origin && peer.currentEpochOnDisk() <= Zxid.epoch(origin.zxid);
+        if (origin.isPrefixOf(before) && !origin.isPrefixOf(after) && !(isUnusedCopy && isAbandoned(after))) {
             throw new Broken("S17", peer + " replaces the recovered history with " + after);
         }
     }
@@ -316,7 +335,7 @@ final class Witness {
         }
         established++;
         listsByEpoch.put(role.epoch(), peer.deciders());
-        if (role.epoch() < Zxid.epoch(origin.zxid)) {
+        if (role.epoch() < Zxid.epoch(origin.zxid) || isAbandoned(peer.logged())) {
             return;
         }
         GhostNode before = committedBefore(role.epoch());
@@ -333,8 +352,12 @@ final class Witness {
         if (!ready) {
             throw new Broken("S7", peer + " leads epoch " + role.epoch() + " before a quorum has it on disk");
         }
-        if (role.epoch() == leaders.lastKey()) { // Else it stood still, and learns late of something that is over.
+        if (role.epoch() > newestEpoch) { // Else it stood still, and learns late of something that is over.
+            newestEpoch = role.epoch();
             decides(peer);
+            if (membersChange && !peer.storage().recordedLists().isEmpty()) {
+                quorums = peer.ensemble(); // An operator may have reverted the files.
+            }
         }
         commit(peer, peer.logged());
     }
@@ -355,17 +378,43 @@ final class Witness {
     private void decides(SimPeer leader) {
         Ensemble ours = leader.ensemble();
         for (Ensemble other : deciding) {
-            boolean inForce = other.isQuorum(sid -> parties.get(sid) instanceof SimPeer peer
+            LongPredicate hasList = sid -> parties.get(sid) instanceof SimPeer peer
                     && !peer.knowsOfChange()
                     && !isGivenUp(peer.durable())
-                    && peer.ensemble().sameMembers(other));
-            if (inForce && !other.sameMembers(ours) && !other.sharesQuorumsWith(ours)) {
+                    && peer.ensemble().sameMembers(other);
+            boolean inForce = other.isQuorum(hasList);
+            if (inForce
+                    && !other.sameMembers(ours)
+                    && !other.sharesQuorumsWith(ours)
+                    && !isRestrained(other, hasList, ours)) {
                 throw new Broken("S9", leader + " leads in " + ours + ", and " + other + " can decide without it");
             }
         }
         if (deciding.stream().noneMatch(ours::sameMembers)) {
             deciding.add(ours);
         }
+    }
+
+    /** Whether the recorded voters keep these servers from establishing a leader of that list, unless they also end the quorum of ours. */
+    private boolean isRestrained(Ensemble list, LongPredicate servers, Ensemble ours) {
+        return list.voters().stream()
+                .filter(servers::test)
+                .map(sid -> (SimPeer) parties.get(sid))
+                .allMatch(candidate -> {
+                    LongPredicate followers =
+                            sid -> servers.test(sid) && list.isVoter(sid) && !isAhead(parties.get(sid), candidate);
+                    return candidate.isBlank()
+                            ? origin != root
+                            : !candidate.storage().recordedLists().isEmpty()
+                                    && (!list.isQuorum(followers)
+                                            || lacksRecordedVoters(candidate, followers)
+                                            || !ours.isQuorum(followers.negate()));
+                });
+    }
+
+    private static boolean lacksRecordedVoters(Party candidate, LongPredicate followers) {
+        return candidate instanceof SimPeer peer
+                && peer.storage().recordedLists().stream().anyMatch(list -> list.isQuorum(followers.negate()));
     }
 
     void commit(SimPeer leader, GhostNode node) {
@@ -423,8 +472,8 @@ final class Witness {
             if (candidate.isBlank() || isGivenUp(candidate.durable()) || committed.isPrefixOf(candidate.durable())) {
                 continue;
             }
-            boolean electable = deciding.isQuorum(other -> mayVoteFor(parties.get(other), candidate));
-            if (electable && deciding.isVoter(sid)) {
+            LongPredicate followers = other -> mayVoteFor(parties.get(other), candidate);
+            if (deciding.isQuorum(followers) && deciding.isVoter(sid) && !lacksRecordedVoters(candidate, followers)) {
                 throw new Broken(
                         "S3",
                         "server " + sid + " can be elected with " + candidate.durable() + " and epoch "

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -120,10 +121,12 @@ final class ConfigurationCheck {
         return apart.getOrDefault(voter, false) && (theirs == null || theirs.isQuorum(supports.negate()));
     }
 
-    /** Whether that leader has another configuration whose quorums all overlap ours, and these servers are a quorum of it. */
-    boolean isQuorumInCompatibleListOf(long leader, LongPredicate servers) {
+    /** Whether that leader has another configuration that is trusted or whose quorums all overlap ours, and these servers are a quorum of it. */
+    boolean isQuorumInCompatibleListOf(long leader, Predicate<Ensemble> isTrusted, LongPredicate servers) {
         Ensemble theirs = lists.get(leader);
-        return theirs != null && !apart.getOrDefault(leader, true) && theirs.isQuorum(servers);
+        return theirs != null
+                && (!apart.getOrDefault(leader, true) || isTrusted.test(theirs))
+                && theirs.isQuorum(servers);
     }
 
     private void compare(long from, String text) {

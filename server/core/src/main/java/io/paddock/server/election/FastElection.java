@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Fast leader election, as one peer takes part in it. It answers other peers in every state; between {@link #start} and
@@ -52,6 +53,7 @@ public final class FastElection {
     private Ensemble current;
 
     private String ensembleText;
+    private Predicate<Ensemble> isTrustedList = list -> false;
 
     private PeerState state = PeerState.LOOKING;
     /** Counts elections. Never goes back. */
@@ -121,6 +123,11 @@ public final class FastElection {
         emptyVoter.configure(ensemble);
         ensembleText = EnsembleText.write(ensemble, proposed);
         configurations = new ConfigurationCheck(ensemble, ensembleText, true);
+    }
+
+    /** This server may follow a leader with such a list, even if that list can decide without a quorum of ours. */
+    public void trustLists(Predicate<Ensemble> isTrusted) {
+        isTrustedList = isTrusted;
     }
 
     private PeerRecord peer(long peerSid) {
@@ -508,7 +515,7 @@ public final class FastElection {
         Quorums asked = wanted.vote().leader() == sid ? deciders : current;
         LongPredicate agrees = voter -> votes.apply(voter) != null && same.test(votes.apply(voter), wanted);
         return asked.isQuorum(agrees)
-                || configurations.isQuorumInCompatibleListOf(wanted.vote().leader(), agrees);
+                || configurations.isQuorumInCompatibleListOf(wanted.vote().leader(), isTrustedList, agrees);
     }
 
     /** A leader must say itself that it leads: otherwise peers would elect a dead one from each other's reports. */

@@ -221,6 +221,11 @@ public final class Ensemble implements Quorums {
         return ours + theirs > common;
     }
 
+    /** Whether the two have the same voters, groups and weights, whatever their addresses and observers. */
+    public boolean sameVoters(Ensemble other) {
+        return voters.equals(other.voters) && sameRule(other);
+    }
+
     private boolean sameRule(Ensemble other) {
         return partition().equals(other.partition())
                 && voters.stream().allMatch(sid -> weight(sid) == other.weight(sid));

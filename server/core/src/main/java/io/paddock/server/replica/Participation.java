@@ -9,6 +9,7 @@ import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
 import io.paddock.server.replica.failover.ElectionBackoff;
 import io.paddock.server.replica.failover.FailoverPolicy;
 import io.paddock.server.replica.failover.VoterProbe;
@@ -25,12 +26,14 @@ import io.paddock.server.zab.MasterSearch;
 import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,6 +75,8 @@ public final class Participation {
     private final ForeignHistory foreignHistory;
     private final MasterSearch masters;
     private final RecoveryFence fence;
+    private final OtherHistories otherHistories = new OtherHistories();
+    private long nextCallMs = Long.MIN_VALUE;
     private final WithheldVote withheldVote;
 
     /** Connections whose first packet will tell whether they are for the role, or for the recovered snapshot. */
@@ -107,6 +112,7 @@ public final class Participation {
         this.backoff = new ElectionBackoff(self, election, random, nowMs);
         this.masters = new MasterSearch(self);
         this.fence = new RecoveryFence(self);
+        election.trustLists(self.voterGuard()::isRecorded);
         this.withheldVote = new WithheldVote(self, election);
         this.nowMs = nowMs;
 
@@ -137,6 +143,26 @@ public final class Participation {
         applyFailoverPolicy();
         election.onTick(nowMs, this::send);
         settle();
+        if (role instanceof Leading && history.recovery().exists() && nowMs >= nextCallMs) {
+            nextCallMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
+            callAbsentMembers();
+        }
+    }
+
+    private void callAbsentMembers() {
+        List<Long> present = role.followership().learners().stream()
+                .map(Followership.Standing::sid)
+                .toList();
+        for (Peer member : configuration().current().peers()) {
+            if (member.sid() != self.sid() && !present.contains(member.sid())) {
+                send(member.sid(), election.report());
+            }
+        }
+    }
+
+    /** Returns the members that were lately heard on the other side of a recovery. */
+    public List<OtherHistories.Server> otherHistories() {
+        return otherHistories.servers(nowMs);
     }
 
     private void applyFailoverPolicy() {
@@ -182,7 +208,13 @@ public final class Participation {
     }
 
     public void onNotification(long from, Notification sent) {
-        RecoveryFence.Received received = fence.receive(from, sent, role.serves());
+        RecoveryFence.Received received = fence.receive(from, sent, role);
+        if (configuration().current().peer(from) != null) {
+            otherHistories.onHeard(from, received.other(), nowMs);
+        }
+        if (received.needsResponse() && role.serves()) {
+            send(from, election.report());
+        }
         Notification notification = received.notification();
         leaveSupersededHistory();
         if (notification.state() == PeerState.LOOKING) {
@@ -393,6 +425,9 @@ public final class Participation {
         ElectionOutcome outcome = election.takeOutcome();
         if (revision != self.configuration().revision()) {
             revision = self.configuration().revision();
+            if (role.serves()) {
+                self.voterGuard().onServing(world);
+            }
             election.configure(
                     self.configuration().current(), self.configuration().lastSeen(), self.quorums());
             if (lookingForLeader && outcome == null) { // It begins anew, below.
@@ -469,7 +504,13 @@ public final class Participation {
             become(establishing);
             become(establishing.begin(nowMs, world));
         } else {
-            become(new Discovering(self, masters.next(leader, nowMs), backoff.hasFailedOften(), nowMs, world));
+            become(new Discovering(
+                    self,
+                    masters.next(leader, nowMs),
+                    election.vote().peerEpoch(),
+                    backoff.hasFailedOften(),
+                    nowMs,
+                    world));
         }
     }
 
@@ -532,6 +573,7 @@ public final class Participation {
                 election.onReachable(looking.silent(), false, nowMs, this::send); // Its vote is not waited for.
             }
         } else if (next.serves()) {
+            self.voterGuard().onServing(world);
             servedEpoch = epochOf(next);
             election.onEstablished(servedEpoch);
             if (next instanceof Following) {

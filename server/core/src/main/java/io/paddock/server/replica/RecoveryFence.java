@@ -2,12 +2,17 @@ package io.paddock.server.replica;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.election.LeaderContact;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
+import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.LeaderInfo;
@@ -27,6 +32,8 @@ import java.util.regex.Pattern;
  *   <li>An older server that hears of the epoch continues as a server without data. It writes no epoch until it has a snapshot.
  *   <li>Such servers cannot elect a leader. So the survivor offers its snapshot, in any role, until it accepts another epoch.
  *   <li>Only the survivor can be the first leader. So nothing is committed while the offer stands, and a voter that has lost its disk may take it.
+ *   <li>A recovery replaces only the history that it {@linkplain RecoveryId#follows follows}. The servers of two other recoveries ignore each other's
+ *       votes and lists, whatever their epochs, until an operator decides (hazard H55).
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -34,13 +41,25 @@ import java.util.regex.Pattern;
 final class RecoveryFence {
 
     /** A comment before the member list, which ZooKeeper and earlier releases skip. */
-    private static final Pattern COMMENT = Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n");
+    private static final Pattern COMMENT =
+            Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?");
+
+    /** Withdraws whatever its sender has said before. */
+    private static final Notification ABSTENTION =
+            Notification.of(PeerState.OBSERVING, Vote.NONE, Long.MIN_VALUE, null);
 
     private final Self self;
     private final History history;
 
-    /** A notification as the election is to see it, and whether its sender offers the snapshot that this server needs. */
-    record Received(Notification notification, boolean isOffer) {}
+    /**
+     * What a notification means.
+     *
+     * @param notification as the election is to see it
+     * @param isOffer its sender offers the snapshot that this server needs
+     * @param other null unless the sender is on the other side of a recovery, and stays there
+     * @param needsResponse the sender should hear of this server's leader, and the election will not respond
+     */
+    record Received(Notification notification, boolean isOffer, OtherHistories.Server other, boolean needsResponse) {}
 
     RecoveryFence(Self self) {
         this.self = self;
@@ -68,31 +87,90 @@ final class RecoveryFence {
         if (history.recoveredEpoch() == 0 || history.isSuperseded()) {
             return n;
         }
-        String comment = "#recovered " + history.recoveredEpoch() + (offersSnapshot() ? " offered\n" : "\n");
+        String comment = "#recovered " + history.recoveredEpoch() + (offersSnapshot() ? " offered\n" : "\n") + "#stamp "
+                + history.recovery().stamp() + "\n";
         return Notification.of(n.state(), n.vote(), n.round(), comment + n.configuration())
                 .with(n.contact());
     }
 
-    Received receive(long from, Notification n, boolean serves) {
+    Received receive(long from, Notification n, EnsembleRole role) {
         String members = n.configuration();
         Matcher comment = COMMENT.matcher(members == null ? "" : members);
+        RecoveryId theirs = RecoveryId.NONE;
         boolean isOffer = false;
         if (comment.lookingAt()) {
             members = members.substring(comment.end());
             long epoch = Long.parseLong(comment.group(1));
+            theirs = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
             boolean offers = comment.group(2) != null;
             if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch())
-                    && yieldsTo(from, offers, serves)
+                    && mayBeReplacedBy(theirs, role)
+                    && yieldsTo(from, offers, role.serves())
                     && !isForeign(members)) {
                 history.recoveredEpoch(epoch);
             }
             isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
         }
+        boolean serves = n.contact() == LeaderContact.WORKS;
+        // Only one of two leaders responds, or they would never stop.
+        boolean isCall = n.state() == PeerState.LEADING
+                && theirs.fingerprint() > history.recovery().fingerprint();
+        long rivalEpoch = isRival(theirs, role) ? theirs.epoch() : epochOfRivalList(members);
+        if (rivalEpoch > 0) {
+            return new Received(
+                    ABSTENTION,
+                    false,
+                    new OtherHistories.Server(from, rivalEpoch, serves),
+                    n.state() == PeerState.LOOKING || (isCall && !theirs.isSame(history.recovery())));
+        }
+        boolean isSecondEnsemble = serves
+                && !history.isSuperseded()
+                && (isOld(n.vote().peerEpoch()) || (theirs.epoch() > history.acceptedEpoch() && history.end() > 0));
         // The election counts no observer, neither as a leader's follower nor as a rival.
         boolean hasLeader = n.state() == PeerState.LEADING || n.state() == PeerState.FOLLOWING;
         PeerState state =
                 hasLeader && (isOld(n.vote().peerEpoch()) || needsNewList(n)) ? PeerState.OBSERVING : n.state();
-        return new Received(new Notification(state, n.vote(), n.round(), n.version(), members, n.contact()), isOffer);
+        return new Received(
+                new Notification(state, n.vote(), n.round(), n.version(), members, n.contact()),
+                isOffer,
+                isSecondEnsemble ? new OtherHistories.Server(from, theirs.epoch(), true) : null,
+                isSecondEnsemble && isCall);
+    }
+
+    /** A copy that is joining a leader may be about to acknowledge writes. */
+    private boolean mayBeReplacedBy(RecoveryId theirs, EnsembleRole role) {
+        boolean isIdle = history.isSuperseded() || (role instanceof Looking && history.atRest());
+        return isIdle
+                ? history.recovery().yieldsTo(theirs, history.currentEpoch())
+                : theirs.follows(history.recovery());
+    }
+
+    private boolean isRival(RecoveryId theirs, EnsembleRole role) {
+        RecoveryId own = history.recovery();
+        return own.exists()
+                && !own.isSame(theirs)
+                && !own.follows(theirs)
+                && !(history.isSuperseded() && mayBeReplacedBy(theirs, role));
+    }
+
+    /**
+     * Returns the epoch of another recovery if the list comes from it, or 0. A dynamic list spreads without the data, and the higher version would win.
+     * Once a list has a version, only a recovery gives it one at the start of an epoch.
+     */
+    private long epochOfRivalList(String members) {
+        long own = self.configuration().current().version();
+        if (members == null
+                || history.isSuperseded()
+                || !history.recovery().exists()
+                || Zxid.epoch(own) < history.recovery().epoch()) {
+            return 0;
+        }
+        try {
+            long version = EnsembleText.read(members).version();
+            return version > own && Zxid.counter(version) == 0 ? Zxid.epoch(version) : 0;
+        } catch (MalformedRecord unreadable) {
+            return 0; // The election complains about it.
+        }
     }
 
     /**
@@ -169,7 +247,10 @@ final class RecoveryFence {
         effects.send(
                 link, QuorumPacket.of(PacketType.LEADER_INFO, history.end(), new LeaderInfo(true, null).toBytes()));
         effects.sendSnapshot(link, history.end());
-        effects.send(link, QuorumPacket.of(PacketType.NEW_LEADER, history.end()));
+        effects.send(
+                link,
+                QuorumPacket.of(
+                        PacketType.NEW_LEADER, history.end(), self.voterGuard().announcement()));
         effects.send(link, QuorumPacket.of(PacketType.UP_TO_DATE, -1));
         return true;
     }

@@ -31,6 +31,7 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.InvariantViolation;
 import io.paddock.server.zab.history.RecentTxns;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.OwnCapacity;
@@ -91,7 +92,7 @@ public final class Replica {
         this.history = self.history();
         // The current epoch stays 0 until the first synchronization is complete.
         this.ensembleTree = history.end() > 0 && history.currentEpoch() > 0;
-        history.recoveredEpoch(standalone ? 0 : RecoveryMark.recoveredEpoch(tree));
+        history.recovery(standalone ? RecoveryId.NONE : RecoveryMark.recovery(tree));
         if (RecoveryMark.isJustRestored(tree)) {
             long ageMs = beginning.wallMs() - RecoveryMark.knownUntilMs(tree);
             history.firstEpoch(Zxid.epoch(tree.lastZxid()) + EpochMargin.forAge(ageMs));
@@ -336,7 +337,7 @@ public final class Replica {
         if (history.isSuperseded()) {
             clients.locals().endAll();
         }
-        history.recoveredEpoch(RecoveryMark.recoveredEpoch(received));
+        history.recovery(RecoveryMark.recovery(received));
         state.adoptTree(received);
         if (role().leadership() == null) {
             // A snapshot from ZooKeeper may already show later transactions.
@@ -368,7 +369,7 @@ public final class Replica {
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
         prepareRestore(given);
-        history.recoveredEpoch(RecoveryMark.recoveredEpoch(given));
+        history.recovery(RecoveryMark.recovery(given));
         world.runExclusive(() -> state.adoptTree(given));
         history.restore(given.lastZxid(), world);
     }
@@ -386,14 +387,17 @@ public final class Replica {
         long epoch = Math.max(EpochMargin.above(own, 0), EpochMargin.above(Zxid.epoch(given.lastZxid()), ageMs));
         given.lastZxid(Zxid.of(epoch, 0));
         if (RecoveryMark.recoveredEpoch(given) < history.recoveredEpoch()) {
-            RecoveryMark.markRecovered(given);
+            RecoveryMark.markRecovered(given, history.recovery().next(history.currentEpoch(), epoch, time.wallMs()));
         }
     }
 
     public HistoryReport historyReport() {
         long highest = Math.max(history.acceptedEpoch(), history.recoveredEpoch());
         return new HistoryReport(
-                new HistoryEnd(history.currentEpoch(), history.storedEnd()), highest, history.recoveredEpoch());
+                new HistoryEnd(history.currentEpoch(), history.storedEnd()),
+                highest,
+                history.recoveredEpoch(),
+                history.isSuperseded() ? 0 : history.recovery().stamp());
     }
 
     /**

@@ -202,9 +202,9 @@ public final class Tree extends TreeView {
         }
     }
 
-    /** Gives a znode that no digest covers a czxid above those of its siblings. */
-    public void makeNewest(int n, long czxid) {
-        writer.makeNewest(n, czxid);
+    /** Gives a znode that no digest covers a czxid above those of its siblings, and a ctime. */
+    public void makeNewest(int n, long czxid, long ctime) {
+        writer.makeNewest(n, czxid, ctime);
     }
 
     // Loading.

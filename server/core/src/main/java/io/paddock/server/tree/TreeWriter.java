@@ -179,9 +179,10 @@ final class TreeWriter {
                 Znode.owner(packed));
     }
 
-    void makeNewest(int n, long czxid) {
+    void makeNewest(int n, long czxid, long ctime) {
         znode.unpack(znodes.packed(n));
         znode.czxid = czxid;
+        znode.ctime = ctime;
         znodes.replace(n, znode.pack());
         znodes.moveToEnd(n);
     }

@@ -32,12 +32,19 @@ public final class Discovering implements EnsembleRole, Joining {
     /** A part of this size takes about a second, so the round trip between two parts costs little. */
     private static final long LOG_PART_BYTES_MAX = 64 << 20;
 
+    /** Failed elections leave a server only a few epochs ahead of its leader. */
+    private static final long RESTORE_EPOCHS_MIN = 16;
+
     private static final long NO_LINK = -1;
 
     private final Self self;
     private final Master master;
 
     private final long begunMs;
+
+    /** The leader's epoch according to the election. A restore or a recovery may have raised it by any amount. */
+    private final long electedEpoch;
+
     private long giveUpMs;
 
     private long link = NO_LINK;
@@ -58,9 +65,11 @@ public final class Discovering implements EnsembleRole, Joining {
      * @param failedOften this peer could not follow several times in a row: who does not let it in will hardly do so in a
      *     moment, and the pause after a quick failure is long by now
      */
-    public Discovering(Self self, Master master, boolean failedOften, long nowMs, EnsembleEffects effects) {
+    public Discovering(
+            Self self, Master master, long electedEpoch, boolean failedOften, long nowMs, EnsembleEffects effects) {
         this.self = self;
         this.master = master;
+        this.electedEpoch = electedEpoch;
 
         this.muteLinksMax = failedOften ? 0 : MUTE_LINKS_MAX;
         this.begunMs = nowMs;
@@ -177,19 +186,28 @@ public final class Discovering implements EnsembleRole, Joining {
         long accepted = self.history().acceptedEpoch();
         if (offered < (counts() ? accepted : self.history().currentEpoch())) {
             effects.unlink(link, "its epoch " + offered + " is older than the accepted " + accepted);
-            return new Looking(master + " has the old epoch " + offered, true);
+            String cure = accepted - offered < RESTORE_EPOCHS_MIN
+                    ? ""
+                    : ". If this server has missed a restore or a recovery, stop it and move its version-2 directories aside";
+            return new Looking(master + " has the old epoch " + offered + cure, true);
         }
         if (offered < self.history().recoveredEpoch()) {
             return giveUp(master + " has a history from before the recovery", effects);
         }
-        boolean leaps = offered - accepted > Learners.EPOCH_LEAP_MAX;
+        leader = LeaderInfo.read(packet.data());
+        if (isOfAnotherRecovery()) {
+            return giveUp(
+                    master
+                            + " has the data of another recovery. To take that data, stop this server and run paddock recover --join",
+                    effects);
+        }
+        boolean leaps = offered - (counts() ? Math.max(accepted, electedEpoch) : accepted) > Learners.EPOCH_LEAP_MAX;
         if (counts() && leaps) { // What is promised once is never taken back.
             throw new ProtocolViolation(master + " offers epoch " + offered + ", and this server knows of " + accepted
                     + ": the difference is implausibly large");
         }
         epoch = offered;
         onDiskMoved(nowMs);
-        leader = LeaderInfo.read(packet.data());
         promiseCounts = offered > accepted && !self.history().blank();
         // Nobody counts what a new server or an observer promises, and it may meet an old ensemble. What it must not do
         // is
@@ -203,6 +221,15 @@ public final class Discovering implements EnsembleRole, Joining {
         }
         self.history().persistEpochs(offered, self.history().currentEpoch(), effects);
         return this;
+    }
+
+    /** The election hides such servers, but an observer master is dialled without one. */
+    private boolean isOfAnotherRecovery() {
+        int own = self.history().recovery().fingerprint();
+        return own != 0
+                && leader.recovery() != 0
+                && leader.recovery() != own
+                && !self.history().isSuperseded();
     }
 
     /** The promise has {@code initLimit} for each of its fsyncs. */

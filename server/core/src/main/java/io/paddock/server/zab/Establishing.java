@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /**
  * An elected leader on its way: it finds an epoch that a quorum promises to serve, checks that nobody in that quorum has
@@ -171,7 +172,7 @@ public final class Establishing implements EnsembleRole {
     }
 
     private void tryChooseEpoch(long nowMs, EnsembleEffects effects) {
-        if (step != Step.GATHERING || !deciders().isQuorum(sid -> has(sid, Learner.Phase.WAITING))) {
+        if (step != Step.GATHERING || !isQuorum(sid -> has(sid, Learner.Phase.WAITING))) {
             return;
         }
         long highest = Math.max(history.acceptedEpoch(), highestAccepted);
@@ -181,6 +182,10 @@ public final class Establishing implements EnsembleRole {
         promises.onEpochChosen(learners);
         next(Step.PROMISING, nowMs);
         history.persistEpochs(epoch, history.currentEpoch(), effects);
+    }
+
+    private boolean isQuorum(LongPredicate servers) {
+        return deciders().isQuorum(servers) && self.voterGuard().listThatDecidesWithout(servers) == null;
     }
 
     private Quorums deciders() {
@@ -268,15 +273,14 @@ public final class Establishing implements EnsembleRole {
     }
 
     private void tryEndDiscovery(long nowMs, EnsembleEffects effects) {
-        boolean quorum = deciders()
-                .isQuorum(sid -> sid == self.sid()
-                        || learners.follows(
-                                sid,
-                                learner -> learner.phase() == Learner.Phase.PROMISED && promises.hasPromised(sid)));
+        boolean quorum = isQuorum(sid -> sid == self.sid()
+                || learners.follows(
+                        sid, learner -> learner.phase() == Learner.Phase.PROMISED && promises.hasPromised(sid)));
         if (step != Step.ASKING || !quorum || !promises.missing(nowMs).isEmpty()) {
             return;
         }
         next(Step.WRITING, nowMs);
+        self.voterGuard().onLeading(effects);
         history.enterEpoch(epoch, learners.leadership(), effects);
         // All of our log is this epoch's initial history now. Whoever replaces it does so as a leader of a later epoch.
         while (history.oldestOutstanding() != null) {
@@ -290,7 +294,7 @@ public final class Establishing implements EnsembleRole {
     }
 
     private EnsembleRole tryEstablish(long nowMs, EnsembleEffects effects) {
-        if (step == Step.WAITING && deciders().isQuorum(sid -> has(sid, Learner.Phase.SYNCHRONIZED))) {
+        if (step == Step.WAITING && isQuorum(sid -> has(sid, Learner.Phase.SYNCHRONIZED))) {
             return new Leading(self, epoch, learners, nowMs, effects);
         }
         return this;
@@ -361,7 +365,7 @@ public final class Establishing implements EnsembleRole {
     private boolean needsRefusedPromise(long nowMs) {
         List<Long> refused = promises.refused();
         return !refused.isEmpty()
-                && (!deciders().isQuorum(sid -> isHere(sid) && !refused.contains(sid))
+                && (!isQuorum(sid -> isHere(sid) && !refused.contains(sid))
                         || promises.missing(nowMs).stream().anyMatch(refused::contains));
     }
 

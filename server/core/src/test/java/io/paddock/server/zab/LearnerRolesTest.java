@@ -68,7 +68,7 @@ class LearnerRolesTest {
     @ParameterizedTest(name = "a refusal takes {0} ms")
     @CsvSource({"0, 10", "150, 5"})
     void aLeaderThatRefusesIsDialledForAboutASecond(long refusalMs, int dials) {
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), 1, false, 0, world);
         for (long nowMs = refusalMs; role instanceof Discovering; nowMs += 100 + refusalMs) {
             role = role.onDialFailed(nowMs, world).onTick(nowMs + 100, world);
         }
@@ -137,7 +137,7 @@ class LearnerRolesTest {
     @Test
     void aPeerWithoutDataComesAsAnObserver() {
         history = new History(0, 0, -1, new RecentTxns(500, 0, Zab.txns()));
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), 1, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         assertThat(world.take()).containsExactly("dial 3", "5 OBSERVER_INFO 0.0");
     }
@@ -225,7 +225,7 @@ class LearnerRolesTest {
 
     @Test
     void aPeerThatFailedOftenTakesALinkThatEndsAtOnceForAnAnswer() {
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), true, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), 1, true, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         role = role.onUnlinked(LINK, "closed by the other end", 0, world);
         assertThat(role)
@@ -511,7 +511,7 @@ class LearnerRolesTest {
     }
 
     private void discover() {
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), 1, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         world.take();
     }

@@ -54,7 +54,8 @@ final class PeerText {
                 ? ""
                 : "Current epoch: " + report.end().epoch() + "\nLast logged zxid: 0x"
                         + Long.toHexString(report.end().zxid()) + "\nHighest epoch: " + report.highestEpoch()
-                        + "\nRecovered epoch: " + report.recoveredEpoch() + "\n";
+                        + "\nRecovered epoch: " + report.recoveredEpoch() + "\n"
+                        + (report.recoveryStamp() == 0 ? "" : "Recovery stamp: " + report.recoveryStamp() + "\n");
     }
 
     private static String line(EnsembleView.Member member) {

@@ -208,6 +208,8 @@ public enum Metric {
     LAG(Kind.ROLE_GAUGE),
     /** On an observer, also without a leader: time in ms since it was last known to have every committed write. Paddock only. */
     OBSERVER_LAG_MS(Kind.ROLE_GAUGE),
+    /** Members that serve on the other side of a recovery (split brain). Absent while this server hears of none. Paddock only. */
+    SECOND_ENSEMBLE_SERVERS(Kind.ROLE_GAUGE),
     /** Time in ms since this server became leader. */
     LEADER_UPTIME(Kind.ROLE_GAUGE),
     /** Proposals that this server made as leader. */

@@ -4,10 +4,11 @@ import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.history.RecoveryId;
 
 /**
  * What a tree records about recoveries and restores, in the stat of {@code /zookeeper/quota}. So the record is atomic with a snapshot, and ZooKeeper
- * and earlier releases pass it on. No digest covers that znode, and no client can delete it or change its czxid.
+ * and earlier releases pass it on. No digest covers that znode, and no client can delete it or change its czxid or ctime.
  */
 public final class RecoveryMark {
 
@@ -21,9 +22,14 @@ public final class RecoveryMark {
         return node == Tree.NONE || Zxid.counter(tree.czxid(node)) != 0 ? 0 : Zxid.epoch(tree.czxid(node));
     }
 
-    /** Records a recovery at the tree's last zxid, which is the start of an epoch. */
-    public static void markRecovered(Tree tree) {
-        tree.makeNewest(findOrAdd(tree, ZNODE), tree.lastZxid());
+    public static RecoveryId recovery(Tree tree) {
+        long epoch = recoveredEpoch(tree);
+        return epoch == 0 ? RecoveryId.NONE : new RecoveryId(epoch, tree.ctime(tree.find(ZNODE)));
+    }
+
+    /** The tree's last zxid must be the start of the recovery's epoch. */
+    public static void markRecovered(Tree tree, RecoveryId recovery) {
+        tree.makeNewest(findOrAdd(tree, ZNODE), Zxid.of(recovery.epoch(), 0), recovery.stamp());
     }
 
     /** Records that the tree replaces a history at its last zxid, and the last time at which that history is known. */

@@ -7,6 +7,7 @@ import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.util.ArrayDeque;
 
 /**
@@ -83,6 +84,12 @@ public final class History {
     /** The epoch of the newest recovery that this server's tree descends from, or that it has heard of; 0 without one. */
     private long recoveredEpoch;
 
+    /** The recovery that this server's tree descends from. */
+    private RecoveryId recovery = RecoveryId.NONE;
+
+    /** See {@link VoterGuard}. On disk before any later change of the history. */
+    private RecordedVoters voters = RecordedVoters.NONE;
+
     /** The lowest epoch in which this server may lead; 0 unless it has started with a tree that was just restored. */
     private long firstEpoch;
     /** Of the current epoch. Null if that leader wrote no session markers, and if it is unknown, as after a restart. */
@@ -144,6 +151,24 @@ public final class History {
 
     public void recoveredEpoch(long epoch) {
         recoveredEpoch = epoch;
+    }
+
+    public RecoveryId recovery() {
+        return recovery;
+    }
+
+    /** This server has a new tree, and forgets any recovery that it has only heard of. */
+    public void recovery(RecoveryId ofTree) {
+        recovery = ofTree;
+        recoveredEpoch = ofTree.epoch();
+    }
+
+    RecordedVoters voters() {
+        return voters;
+    }
+
+    public void voters(RecordedVoters recorded) {
+        voters = recorded;
     }
 
     /** Whether a recovery has replaced the history that this server has on disk (hazard H52). */

@@ -8,5 +8,22 @@ import io.paddock.server.zab.wire.HistoryEnd;
  * @param end has the zxid -1 if the server has no data
  * @param highestEpoch the highest epoch that the server knows
  * @param recoveredEpoch the epoch of the newest recovery that the server knows, or 0
+ * @param recoveryStamp see {@link RecoveryId}; 0 unless the server has the data of that recovery
  */
-public record HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch) {}
+public record HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch, long recoveryStamp) {
+
+    public HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch) {
+        this(end, highestEpoch, recoveredEpoch, 0);
+    }
+
+    /** Returns {@link RecoveryId#NONE} also if the server has only heard of a recovery. */
+    public RecoveryId recovery() {
+        return recoveredEpoch > 0 && end.epoch() >= recoveredEpoch
+                ? new RecoveryId(recoveredEpoch, recoveryStamp)
+                : RecoveryId.NONE;
+    }
+
+    public boolean hasServedRecovery() {
+        return recovery().hasServed(end.epoch());
+    }
+}

@@ -26,6 +26,10 @@ public record Self(
         return new Self(sid, configuration, options, history, otherObservers, otherOracle, capacity);
     }
 
+    public VoterGuard voterGuard() {
+        return new VoterGuard(history, configuration);
+    }
+
     /** In force now. */
     public Quorums quorums() {
         return configuration.quorums();

@@ -248,7 +248,12 @@ public final class Learners {
     }
 
     public void ask(Learner learner, long epoch, EnsembleEffects effects) {
-        ask(learner, epoch, new LeaderInfo(true, leadership, true, true), effects);
+        ask(
+                learner,
+                epoch,
+                new LeaderInfo(
+                        true, leadership, true, true, self.history().recovery().fingerprint()),
+                effects);
     }
 
     public void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {
@@ -321,7 +326,7 @@ public final class Learners {
                 QuorumPacket.of(
                         PacketType.NEW_LEADER,
                         Zxid.of(epoch, 0),
-                        self.configuration().text()));
+                        self.voterGuard().announcement()));
         sent = sendOutstanding(learner, sent, Long.MAX_VALUE, effects);
         long serveAfter = Math.max(plan.serveAfter(), Math.max(changeAhead(), forgotten(learner)));
         learner.synchronizing(plan.end(), serveAfter, sent, nowMs);

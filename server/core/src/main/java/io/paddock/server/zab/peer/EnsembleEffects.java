@@ -2,6 +2,7 @@ package io.paddock.server.zab.peer;
 
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecordedVoters;
 
 /**
  * What the role of a peer asks of the disk and of the other peers.
@@ -82,6 +83,9 @@ public interface EnsembleEffects {
      * operator has forced a start without this server. Not answered.
      */
     default void saveDiverged(long afterZxid) {}
+
+    /** Write the record of a recovered history's voters, before whatever is asked of the disk next. Not answered. */
+    default void persistVoters(RecordedVoters voters) {}
 
     /** Write both epochs, the accepted one first. Answered by {@code onEpochsPersisted}. */
     void persistEpochs(long acceptedEpoch, long currentEpoch);

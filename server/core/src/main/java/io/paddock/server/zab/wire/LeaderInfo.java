@@ -15,13 +15,16 @@ import io.paddock.common.wire.WireOutput;
  *   <li>It takes an ACK for all proposals up to that one, so one for each force is enough.
  * </ol>
  *
- * <p>A leader that writes session markers appends its {@link Leadership}: int64 firstEpoch, int64 markersAfterEpoch. Then follow int32 flags.
+ * <p>A leader that writes session markers appends its {@link Leadership}: int64 firstEpoch, int64 markersAfterEpoch. Then follow int32 flags,
+ * and int32 recovery if there is one. Together they must stay shorter than a leadership.
  *
  * @param leadership null if the leader writes no session markers
  * @param keeperWrites the flag {@value #KEEPER_WRITES}: the leader understands the writes of ClickHouse Keeper's extensions
  * @param raiseVersions the flag {@value #RAISE_VERSIONS}: the leader understands that request
+ * @param recovery the fingerprint of the recovery that the leader's data descends from; 0 if there is none, or the leader does not say
  */
-public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites, boolean raiseVersions) {
+public record LeaderInfo(
+        boolean ours, Leadership leadership, boolean keeperWrites, boolean raiseVersions, int recovery) {
 
     private static final int OURS = 0x5041_4431;
     private static final int KEEPER_WRITES = 1;
@@ -29,7 +32,7 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrit
 
     /** A leader that sends no flags. */
     public LeaderInfo(boolean ours, Leadership leadership) {
-        this(ours, leadership, false, false);
+        this(ours, leadership, false, false, 0);
     }
 
     /** @param data null from leaders that say nothing */
@@ -43,7 +46,8 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrit
         Leadership leadership =
                 ours && in.remaining() >= 2 * Long.BYTES ? new Leadership(in.int64(), in.int64()) : null;
         int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
-        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0, (flags & RAISE_VERSIONS) != 0);
+        int recovery = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
+        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0, (flags & RAISE_VERSIONS) != 0, recovery);
     }
 
     public byte[] toBytes() {
@@ -55,8 +59,11 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrit
             out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
         }
         int flags = (keeperWrites ? KEEPER_WRITES : 0) | (raiseVersions ? RAISE_VERSIONS : 0);
-        if (flags != 0) {
+        if (flags != 0 || recovery != 0) {
             out.int32(flags);
+        }
+        if (recovery != 0) {
+            out.int32(recovery);
         }
         return out.toByteArray();
     }

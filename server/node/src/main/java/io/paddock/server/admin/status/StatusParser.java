@@ -190,7 +190,8 @@ public final class StatusParser {
                 : new HistoryReport(
                         new HistoryEnd(number("Current epoch: ", peer), Long.parseUnsignedLong(hex, 16)),
                         number("Highest epoch: ", peer),
-                        number("Recovered epoch: ", peer));
+                        number("Recovered epoch: ", peer),
+                        Math.max(0, number("Recovery stamp: ", peer)));
     }
 
     private static EnsembleView view(String peer) {

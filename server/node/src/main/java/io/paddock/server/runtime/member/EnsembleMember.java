@@ -6,6 +6,7 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.Metric;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.context.Beginning;
 import io.paddock.server.replica.context.ReplicaListener;
@@ -36,6 +37,7 @@ final class EnsembleMember implements RunMode {
     private final Staleness staleness;
     private final MemberStorage storage;
     private final RoleReports reports;
+    private final RecoveryLog recoveryLog;
     private final PeerNetwork network;
     private final Replica replica;
 
@@ -53,9 +55,18 @@ final class EnsembleMember implements RunMode {
         this.restoration = new SoleMemberRestoration(parts, memory::current);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));
+        self.history().voters(parts.database().keeper().loadVoters());
+        this.recoveryLog = new RecoveryLog(self);
+        parts.metrics()
+                .optionalGauge(Metric.SECOND_ENSEMBLE_SERVERS, recoveryLog::secondEnsembleServers, count -> count);
         FastElection election = MemberParts.election(config, self.oracle());
         RoleLog roleLog = new RoleLog(
-                sid, election, parts.database().quarantineFolders(), self.history()::isWithheld, System.nanoTime());
+                sid,
+                election,
+                parts.database().quarantineFolders(),
+                self.history()::isWithheld,
+                recoveryLog::obstacles,
+                System.nanoTime());
         RoleTimes times = new RoleTimes(replicaThread.counters(), System.nanoTime());
         this.storage = new MemberStorage(parts, self.history());
         long dataAgeMs =
@@ -82,6 +93,7 @@ final class EnsembleMember implements RunMode {
         network.port().flush();
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         periods.afterStep(replica, nowMs);
+        recoveryLog.afterStep(replica.participation().otherHistories());
         staleness.afterStep(replica.role(), nowMs);
         if (reports.afterStep(replica.role())) {
             onJoined(replica.role());

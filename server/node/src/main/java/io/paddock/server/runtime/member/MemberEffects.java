@@ -18,6 +18,7 @@ import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -205,6 +206,11 @@ final class MemberEffects implements PeerWorld {
     @Override
     public void truncate(long zxid) {
         storage.truncate(zxid);
+    }
+
+    @Override
+    public void persistVoters(RecordedVoters voters) {
+        storage.persistVoters(voters);
     }
 
     @Override

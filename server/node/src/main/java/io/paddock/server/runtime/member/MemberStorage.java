@@ -18,6 +18,7 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,6 +101,11 @@ final class MemberStorage {
     void append(Proposal proposal) {
         diskSpace.onAppended(proposal.bytes());
         replicaThread.driver().append(proposal.toBeSent()); // The disk may keep it long after it was applied.
+    }
+
+    void persistVoters(RecordedVoters voters) {
+        replicaThread.driver().flushAppends();
+        files.persistVoters(voters);
     }
 
     void persistEpochs(long accepted, long current) {

@@ -8,6 +8,7 @@ import io.paddock.server.zab.Looking;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,7 @@ final class RoleLog {
     private final FastElection election;
     private final List<String> quarantineFolders;
     private final BooleanSupplier withholdsHistory;
+    private final Supplier<List<String>> recoveryObstacles;
     private final FlapDetector flaps = new FlapDetector();
     private List<String> complaints = List.of();
     private long sinceNanos;
@@ -52,7 +54,9 @@ final class RoleLog {
             FastElection election,
             List<String> quarantineFolders,
             BooleanSupplier withholdsHistory,
+            Supplier<List<String>> recoveryObstacles,
             long nowNanos) {
+        this.recoveryObstacles = recoveryObstacles;
         this.withholdsHistory = withholdsHistory;
         this.quarantineFolders = quarantineFolders;
         this.sid = sid;
@@ -141,7 +145,9 @@ final class RoleLog {
         }
         lookedNanos = nowNanos;
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - sinceNanos);
-        String obstacles = role instanceof Looking ? obstacles() : "";
+        String ofRecovery = String.join("; ", recoveryObstacles.get());
+        String ofElection = role instanceof Looking ? obstacles(ofRecovery.isEmpty()) : "";
+        String obstacles = ofRecovery + (ofRecovery.isEmpty() || ofElection.isEmpty() ? "" : "; ") + ofElection;
         reason = "It has had no leader for " + seconds + " s and is " + role
                 + (obstacles.isEmpty() ? "" : ": " + obstacles);
         if (nowNanos - sinceNanos > PATIENCE_NANOS && !obstacles.isEmpty() && !obstacles.equals(told)) {
@@ -150,9 +156,14 @@ final class RoleLog {
         }
     }
 
-    private String obstacles() {
+    /** The election also takes data from before a recovery for no data. */
+    private String obstacles(boolean mayBeEmpty) {
         String others = String.join(
-                "; ", election.obstacles().stream().map(this::withQuarantine).toList());
+                "; ",
+                election.obstacles().stream()
+                        .filter(obstacle -> mayBeEmpty || !obstacle.startsWith(NO_DATA))
+                        .map(this::withQuarantine)
+                        .toList());
         return failure == null ? others : failure.why() + (others.isEmpty() ? "" : "; " + others);
     }
 

@@ -116,12 +116,12 @@ public final class HistoryReplacement {
         return setAside(snapshot, HistoryReplacement::belongsToHistory);
     }
 
-    /** Moves the files with these names, except that snapshot, into new folders. */
-    List<Path> setAside(Path snapshot, Predicate<String> names) throws IOException {
+    /** Moves the files with these names, except that file, into new folders. */
+    List<Path> setAside(Path kept, Predicate<String> names) throws IOException {
         List<Path> folders = new ArrayList<>();
         for (Path directory : new LinkedHashSet<>(List.of(directories.snapshots(), directories.logs()))) {
             List<String> former = disk.list(directory).stream()
-                    .filter(name -> names.test(name) && !directory.resolve(name).equals(snapshot))
+                    .filter(name -> names.test(name) && !directory.resolve(name).equals(kept))
                     .toList();
             if (!former.isEmpty()) {
                 folders.add(Quarantine.moveToNewFolder(disk, directory, former, FOLDER));
@@ -137,6 +137,7 @@ public final class HistoryReplacement {
                 || parsed.kind().equals("snapshot")
                 || name.startsWith(EpochFiles.CURRENT)
                 || name.startsWith(EpochFiles.ACCEPTED)
+                || name.equals(VotersFile.NAME)
                 || name.equals(Quarantine.MARKER);
     }
 

@@ -8,7 +8,9 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.history.EpochMargin;
 import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -32,9 +34,11 @@ public final class QuorumRecovery {
     private final DataDirs directories;
     private final RecoveredState state;
     private final HistoryEnd end;
+    private final RecoveryId previous;
+    private final long random;
     private long highestEpoch;
 
-    /** Loads the data as a start would. For a preview, pass a disk that discards changes. */
+    /** Loads the data as a start would. For a preview, pass a disk that discards changes. The hash seed must be random. */
     public QuorumRecovery(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
         Quarantine quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
         if (quarantine.reason() != null) {
@@ -50,6 +54,8 @@ public final class QuorumRecovery {
         EpochFiles.Epochs epochs = new EpochFiles(disk, directories.snapshots())
                 .load(state.lastZxid(), RecoveryMark.recoveredEpoch(state.tree()));
         this.end = new HistoryEnd(epochs.current(), state.lastZxid());
+        this.previous = RecoveryMark.recovery(state.tree());
+        this.random = options.hashSeed();
         this.highestEpoch = epochs.accepted();
     }
 
@@ -70,11 +76,25 @@ public final class QuorumRecovery {
             throw new IOException(
                     "Cannot compare the data with " + name
                             + ", which is busy or runs ZooKeeper or an earlier release. Stop it, and compare with paddock inspect.");
+        } else if (isOfAnotherRecovery(report)) {
+            throw new IOException(
+                    "There is another recovery on " + name + ", in epoch " + report.recoveredEpoch()
+                            + (report.hasServedRecovery()
+                                    ? ". It has served, so it may have newer data. Stop that server, and recover there."
+                                    : ". To continue that recovery, run paddock recover --join here. To abandon it, stop that server, and repeat this command."));
         } else if (report.end().zxid() != -1 && report.end().isAheadOf(end)) {
             throw new IOException("There is newer data on " + name + ": " + report.end() + ", against " + end
                     + " here. Stop it, and recover there.");
         }
         highestEpoch = Math.max(highestEpoch, report.highestEpoch());
+    }
+
+    /** The epochs of two recoveries do not tell which has the newer writes. An unused one with a lower epoch does no harm. */
+    private boolean isOfAnotherRecovery(HistoryReport report) {
+        RecoveryId theirs = report.recovery();
+        return !theirs.isSame(previous)
+                && !previous.follows(theirs)
+                && (report.hasServedRecovery() || theirs.epoch() >= end.epoch());
     }
 
     /** Chooses the new epoch, which is no lower than {@code least}. */
@@ -112,8 +132,11 @@ public final class QuorumRecovery {
         Tree tree = state.tree();
         HistoryReplacement.endSessions(tree);
         tree.lastZxid(Zxid.of(epoch, 0));
-        RecoveryMark.markRecovered(tree);
+        RecoveryId recovery = previous.next(end.epoch(), epoch, random);
+        RecoveryMark.markRecovered(tree, recovery);
         List<Path> folders = new HistoryReplacement(disk, directories).replaceBy(tree, epoch, state.newestTimeMs());
+        new VotersFile(disk, directories.snapshots())
+                .write(new RecordedVoters(recovery.fingerprint(), List.of(members)));
         writer.write(members);
         // This tells the survivor from the servers that copy its snapshot, and lets it win their election.
         new EpochFiles(disk, directories.snapshots()).write(epoch + 1, epoch + 1);

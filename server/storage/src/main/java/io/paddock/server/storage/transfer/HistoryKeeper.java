@@ -14,9 +14,11 @@ import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.recovery.VotersFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -204,6 +206,23 @@ public final class HistoryKeeper {
                 .tree();
     }
 
+    /** Before the log thread starts. */
+    public RecordedVoters loadVoters() {
+        try {
+            return new VotersFile(disk, directories.snapshots()).read();
+        } catch (IOException e) {
+            throw new StorageFailure("Cannot read the record of the voters: " + e.getMessage(), e);
+        }
+    }
+
+    public void persistVoters(RecordedVoters voters) {
+        logThread.accept(log -> {
+            beforeSmallFile.run();
+            new VotersFile(disk, directories.snapshots()).write(voters);
+            return log;
+        });
+    }
+
     public void persistEpochs(long accepted, long current, Runnable answer) {
         logThread.accept(log -> {
             beforeSmallFile.run();
@@ -259,7 +278,8 @@ public final class HistoryKeeper {
             capture.close();
             throw new StorageFailure(
                     "The leader's data does not descend from the recovery in epoch " + recoveredEpoch
-                            + ", so this server exits and keeps its own.\n  Stop the servers with the unwanted data, and empty their data directories.",
+                            + ", so this server exits and keeps its own.\n  If this server has missed a restore, run paddock recover --join --discard here."
+                            + " Otherwise stop the servers with the unwanted data, and empty their data directories.",
                     null);
         }
         if (withoutData && zxid != 0) {

@@ -2,7 +2,7 @@ package io.paddock.server.command.recover;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.admin.status.ServerStatus;
+import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
@@ -21,6 +21,8 @@ import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.QuorumRecovery;
 import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.RecoveryJoin;
+import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,6 +75,9 @@ public final class RecoverCommand implements Subcommand {
     @Option(names = "--join", description = "Take the member list of a recovered server.")
     boolean join;
 
+    @Option(names = "--discard", description = "With --join: give up another recovery's writes.")
+    boolean discard;
+
     @Option(names = "--apply", description = "Make the changes.")
     boolean apply;
 
@@ -82,6 +88,9 @@ public final class RecoverCommand implements Subcommand {
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
         if (join != voters.isEmpty() || (join && (!removed.isEmpty() || !fenced.isEmpty() || leastEpoch != 0))) {
             throw new UsageError("Give --voters on the survivor, or only --join on another server.");
+        }
+        if (discard && !join) {
+            throw new UsageError("--discard needs --join.");
         }
         StoppedMember local = StoppedMember.read(terminal);
         try (DirectoryLock lock = local.lock(apply)) {
@@ -199,8 +208,7 @@ public final class RecoverCommand implements Subcommand {
     }
 
     private static void printPlan(RecoveredState data, List<Long> lost, long epoch, Terminal terminal) {
-        terminal.println("This server's data ends at zxid " + Zxid.toHex(data.lastZxid())
-                + (data.newestTimeMs() == 0 ? "" : ", written " + Instant.ofEpochMilli(data.newestTimeMs())) + ".");
+        terminal.println(endOf(data));
         if (data.statistics().digestMismatches() > 0) {
             terminal.warn(
                     "The data does not match the digests in its log. Prefer another server, if one has survived.");
@@ -223,14 +231,12 @@ public final class RecoverCommand implements Subcommand {
                 .forEach(line -> terminal.println("  " + line));
     }
 
-    /** Only the list changes here. The server sets its data aside when it has the recovered data. */
     private void join(StoppedMember local, Terminal terminal) throws IOException, InterruptedException {
-        Member source = servers.members(terminal).list().stream()
-                .filter(member -> hasRecoveredData(member.report()))
-                .max(Comparator.comparing(
-                        (Member member) -> member.peer().history().end().zxid()))
-                .orElseThrow(() -> new IOException(
-                        "No recovered server responds. Start the survivor, and name it with --server."));
+        RecoveryJoin data = new RecoveryJoin(
+                new ReadOnlyDisk(),
+                local.directories(),
+                StorageSettings.recovery(local.config(), new Random().nextLong()));
+        Member source = chooseSource(data, terminal);
         Ensemble next = source.peer().members().withHostsOf(local.members());
         if (next.peer(local.id()) == null) {
             throw new IOException("The list of " + source.name() + " has no server " + local.id()
@@ -238,18 +244,72 @@ public final class RecoverCommand implements Subcommand {
         }
         local.requireWritable(next);
         long epoch = source.peer().recoveredEpoch();
-        terminal.println("This server joins " + source.name() + ", which was recovered in epoch " + epoch
-                + ". It will set any older data aside.");
+        String target = source.name()
+                + (epoch == 0 ? ", which was never recovered" : ", which was recovered in epoch " + epoch);
+        RecoveryJoin.Effect effect =
+                data.effect(source.peer().history(), source.report().hasLeader());
+        if (effect == RecoveryJoin.Effect.DISCARDS_WRITES && !discard) {
+            throw new IOException(
+                    "This server may have writes that are missing on " + target + ". " + endOf(data.state())
+                            + " To give it up, add --discard. To keep it, start this server, and run paddock recover --join on the others.");
+        }
+        boolean keepsData = effect == RecoveryJoin.Effect.KEEPS_DATA;
+        terminal.println("This server joins " + target + (keepsData ? ". It will set any older data aside." : "."));
+        if (!keepsData && data.state() != null) {
+            terminal.println(endOf(data.state()) + " It is from another recovery or restore, and is set aside.");
+            terminal.println("Writes that only this data has are lost. Its zxids and fencing tokens can recur.");
+        }
         printMembers(next, terminal);
         if (apply) {
             local.write(next, epoch, terminal);
+            if (!keepsData) {
+                data.setDataAside(FileDisk.ownerOnly(), next, local.id())
+                        .forEach(folder -> terminal.println("The previous data is in " + folder + "."));
+            }
         }
     }
 
-    private static boolean hasRecoveredData(ServerStatus server) {
-        return server.peer().recoveredEpoch() > 0
-                && server.peer().history() != null
-                && server.peer().history().end().epoch() >= server.peer().recoveredEpoch()
-                && server.peer().members() != null;
+    /** The highest epoch does not decide, because it may be that of an abandoned recovery. */
+    private Member chooseSource(RecoveryJoin data, Terminal terminal) throws IOException, InterruptedException {
+        List<Member> candidates = servers.members(terminal).list().stream()
+                .filter(member ->
+                        member.peer().history() != null && member.peer().members() != null)
+                .filter(member ->
+                        data.mayJoin(member.peer().history(), member.report().hasLeader()))
+                .toList();
+        List<Member> named = prefer(candidates, servers::names);
+        List<Member> latest = prefer(
+                named,
+                member -> named.stream().noneMatch(other -> recoveryOf(other).follows(recoveryOf(member))));
+        List<Member> chosen = prefer(latest, member -> member.peer().history().hasServedRecovery());
+        if (chosen.isEmpty()) {
+            throw new IOException("No recovered server responds. Start the survivor, and name it with --server.");
+        }
+        RecoveryId recovery = recoveryOf(chosen.get(0));
+        if (!chosen.stream().allMatch(member -> recoveryOf(member).isSame(recovery))) {
+            throw new IOException("There are different recoveries on "
+                    + chosen.stream().map(Member::name).toList() + ". Name only the server to join with --server.");
+        }
+        // A follower's zoo.cfg may already have another list than the one in force.
+        return candidates.stream()
+                .filter(member -> recoveryOf(member).isSame(recovery))
+                .max(Comparator.comparing((Member member) -> member.report().mode() == Mode.LEADER)
+                        .thenComparing(member -> member.peer().history().end().zxid()))
+                .orElseThrow();
+    }
+
+    private static List<Member> prefer(List<Member> members, Predicate<Member> condition) {
+        return members.stream().anyMatch(condition)
+                ? members.stream().filter(condition).toList()
+                : members;
+    }
+
+    private static RecoveryId recoveryOf(Member member) {
+        return member.peer().history().recovery();
+    }
+
+    private static String endOf(RecoveredState data) {
+        return "This server's data ends at zxid " + Zxid.toHex(data.lastZxid())
+                + (data.newestTimeMs() == 0 ? "" : ", written " + Instant.ofEpochMilli(data.newestTimeMs())) + ".";
     }
 }

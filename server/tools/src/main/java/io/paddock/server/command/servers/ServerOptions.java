@@ -46,6 +46,14 @@ public final class ServerOptions extends ClientOptions {
         return server != null;
     }
 
+    /** Whether {@code --server} names that server, and has not only led to it. */
+    public boolean names(Member member) {
+        return member.url() != null
+                || (isNamed()
+                        && !server.contains("://")
+                        && connectString(server).stream().anyMatch(named -> named.equals(member.address())));
+    }
+
     /** For commands that change one server. */
     public void requireAtMostOne() {
         if (server != null && server.contains(",")) {

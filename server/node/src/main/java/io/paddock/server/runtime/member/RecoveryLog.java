@@ -1,0 +1,74 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.OtherHistories;
+import io.paddock.server.zab.history.Self;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells operators what is left to do after a recovery. Owned by the replica thread, except for {@link #secondEnsembleServers}. */
+final class RecoveryLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveryLog.class);
+
+    private static final String CURE =
+            "run paddock recover --join on the servers with the unwanted data (docs/runbooks/no-quorum.md)";
+
+    private final Self self;
+    private volatile List<OtherHistories.Server> others = List.of();
+
+    RecoveryLog(Self self) {
+        this.self = self;
+    }
+
+    void afterStep(List<OtherHistories.Server> heard) {
+        if (heard.equals(others)) {
+            return;
+        }
+        for (OtherHistories.Server server :
+                heard.stream().filter(each -> !others.contains(each)).toList()) {
+            if (server.serves()) {
+                LOG.error("A second ensemble is serving: {}. Stop one side, and {}", difference(server), CURE);
+            } else {
+                LOG.warn("Ignoring the votes of another recovery: {}. To end this, {}", difference(server), CURE);
+            }
+        }
+        others = heard;
+    }
+
+    /** Returns null if there are none. Any thread. */
+    Long secondEnsembleServers() {
+        long count = others.stream().filter(OtherHistories.Server::serves).count();
+        return count == 0 ? null : count;
+    }
+
+    /** Returns what may keep this server from finding a leader. */
+    List<String> obstacles() {
+        List<String> obstacles = new ArrayList<>();
+        others.stream().findFirst().ifPresent(server -> obstacles.add(difference(server) + ", so " + CURE));
+        Ensemble recorded = self.voterGuard().listThatDecidesWithout(sid -> sid == self.sid());
+        if (self.history().isSuperseded()) {
+            obstacles.add(
+                    "this server needs the data of the recovery in epoch "
+                            + self.history().recoveredEpoch()
+                            + ", so run paddock recover --join here if the member lists differ, or repeat the recovery if no leader is left");
+        } else if (recorded != null) {
+            obstacles.add("the voters were " + recorded.voters()
+                    + " when this data was last served, so the first leader with the voters "
+                    + self.configuration().current().voters()
+                    + " needs at least half of them as voters too (docs/runbooks/no-quorum.md)");
+        }
+        return obstacles;
+    }
+
+    private String difference(OtherHistories.Server server) {
+        return "server " + server.sid() + " " + origin(server.recoveredEpoch()) + ", and this server "
+                + origin(self.history().recovery().epoch());
+    }
+
+    private static String origin(long recoveredEpoch) {
+        return recoveredEpoch == 0 ? "was never recovered" : "belongs to a recovery in epoch " + recoveredEpoch;
+    }
+}

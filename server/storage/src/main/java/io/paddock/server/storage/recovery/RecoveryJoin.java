@@ -1,0 +1,111 @@
+package io.paddock.server.storage.recovery;
+
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.context.RecoveryMark;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.RecoveryId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The decision and the file steps of {@code paddock recover --join} (decision 0043).
+ *
+ * <p>Used once, by one thread that holds the {@link DirectoryLock}.
+ */
+public final class RecoveryJoin {
+
+    /** What the join does to this server's data. */
+    public enum Effect {
+        /** Nothing. The running server sets any older data aside when it has the recovered data. */
+        KEEPS_DATA,
+        /** It sets aside a recovery that has not served here, in favor of one that is serving. */
+        ABANDONS_RECOVERY,
+        /** It sets aside data whose loss no recovery has announced. The operator must confirm that. */
+        DISCARDS_WRITES
+    }
+
+    private static final String REASON = "paddock recover --join has set it aside";
+
+    private final DataDirs directories;
+    private final boolean isRepeated;
+    private final RecoveredState state;
+    private final RecoveryId own;
+    private final EpochFiles.Epochs epochs;
+
+    /** Loads the data as a start would. Pass a disk that discards changes. */
+    public RecoveryJoin(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
+        String quarantined = quarantine(disk, directories).reason();
+        this.directories = directories;
+        this.isRepeated = REASON.equals(quarantined);
+        this.state = quarantined == null ? tryLoad(disk, directories, options) : null;
+        this.own = state == null ? RecoveryId.NONE : RecoveryMark.recovery(state.tree());
+        this.epochs = state == null
+                ? null
+                : new EpochFiles(disk, directories.snapshots()).load(state.lastZxid(), own.epoch());
+    }
+
+    private static Quarantine quarantine(Disk disk, DataDirs directories) {
+        return new Quarantine(disk, directories.snapshots(), directories.logs());
+    }
+
+    private static RecoveredState tryLoad(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
+        if (!disk.exists(directories.snapshots())
+                || !quarantine(disk, directories).holdsSnapshot()) {
+            return null;
+        }
+        try {
+            RecoveredState state = new Recovery(disk, directories.snapshots(), directories.logs(), options).run();
+            return state.lastZxid() > 0 ? state : null;
+        } catch (DamagedData corrupt) {
+            return null; // The server will not use it either.
+        }
+    }
+
+    /** Returns null if this server has no usable data. */
+    public RecoveredState state() {
+        return state;
+    }
+
+    /** An ensemble without a recovery counts if this server has one, which was abandoned or has been replaced by a restore. */
+    public boolean mayJoin(HistoryReport source, boolean hasLeader) {
+        return source.recovery().exists() || (hasLeader && (own.exists() || isRepeated));
+    }
+
+    public Effect effect(HistoryReport source, boolean hasLeader) {
+        RecoveryId theirs = source.recovery();
+        if (isRepeated) {
+            return Effect.ABANDONS_RECOVERY;
+        } else if (state == null
+                || own.isSame(theirs)
+                || (theirs.epoch() > epochs.accepted() && own.yieldsTo(theirs, epochs.current()))) {
+            return Effect.KEEPS_DATA;
+        }
+        boolean isUnused = own.exists() && !own.hasServed(epochs.current()) && own.sharesPastWith(theirs);
+        return isUnused && hasLeader && theirs.exists() ? Effect.ABANDONS_RECOVERY : Effect.DISCARDS_WRITES;
+    }
+
+    /**
+     * Leaves a server without data and without epochs, and returns the folders with its files. Write the member list first: under its own list, the
+     * server might start an empty ensemble.
+     */
+    public List<Path> setDataAside(Disk disk, Ensemble members, long sid) throws IOException {
+        Quarantine quarantine = quarantine(disk, directories);
+        if (!isRepeated && disk.exists(quarantine.marker())) {
+            quarantine.lift(); // It describes earlier data.
+        }
+        // A quarantine keeps the accepted epoch, which may be above that of the other ensemble.
+        disk.deleteIfExists(directories.snapshots().resolve(EpochFiles.ACCEPTED));
+        disk.forceDirectory(directories.snapshots());
+        // After a crash, the marker keeps the server from using half of its files.
+        quarantine.declare(REASON);
+        List<Path> folders = new HistoryReplacement(disk, directories)
+                .setAside(quarantine.marker(), HistoryReplacement::belongsToHistory);
+        if (!members.decidesWithout(sid)) {
+            quarantine.lift(); // No leader can restore such a voter first (decision 0012).
+        }
+        return folders;
+    }
+}
