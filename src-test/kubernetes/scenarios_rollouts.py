@@ -179,6 +179,9 @@ def sasl(ns):
     require("sasl: app" in ns.sh("kubectl exec paddock-0 -- zkCli.sh whoami"), "the shell in the pod has no SASL identity")
     ns.refuses("kubectl exec paddock-0 -- env -u CLIENT_JVMFLAGS zkCli.sh get /greeting", "(?i)auth")
     ns.sh("kubectl exec paddock-0 -- grep -x quorum.auth.serverRequireSasl=true /conf/zoo.cfg")
+    ns.write("session.secret", "a-secret-only-for-this-scenario-0123456789")
+    ns.follow("Session secret", 0)
+    require("every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status"), "the servers do not share a session secret")
     finish(ensemble, client, prometheus)
 
 
