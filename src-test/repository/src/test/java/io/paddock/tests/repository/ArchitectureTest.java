@@ -83,7 +83,7 @@ class ArchitectureTest {
     private static final String TOOLS = """
             toolkit -> storage tree txn
             backup  -> storage tree txn export
-            remote  -> admin config ensemble runtime zab
+            remote  -> admin config ensemble runtime session.password zab
             """;
 
     /** They may use whatever their module can see. */

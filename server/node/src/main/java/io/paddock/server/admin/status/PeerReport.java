@@ -2,6 +2,7 @@ package io.paddock.server.admin.status;
 
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.PeerFacts;
+import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.policy.PolicyStatus;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.history.HistoryReport;
@@ -15,6 +16,7 @@ import io.paddock.server.zab.history.HistoryReport;
  * @param history null for a standalone server, ZooKeeper, and Paddock up to 1.0.0
  * @param commandPath the AdminServer's {@code admin.commandURL}, or null for the default
  * @param policy null if the server reports no access policy
+ * @param secret null if the server reports no session secret
  */
 public record PeerReport(
         long id,
@@ -24,6 +26,7 @@ public record PeerReport(
         long observerLagMs,
         String commandPath,
         PolicyStatus policy,
+        SecretStatus secret,
         PeerFacts facts) {
 
     public static final PeerReport NONE = StatusParser.peer("");

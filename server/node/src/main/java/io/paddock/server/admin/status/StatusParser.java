@@ -7,6 +7,7 @@ import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.EnsembleView.Progress;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.PeerFacts;
+import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.admin.SpaceReport.Shortage;
 import io.paddock.server.admin.Version;
@@ -97,6 +98,7 @@ public final class StatusParser {
                 number("Observer lag: ", text),
                 find("Command path: ((?:/[\\w./~-]*+)?)", text),
                 PolicyStatus.parse(text),
+                SecretStatus.parse(text),
                 PeerFacts.parse(text));
     }
 

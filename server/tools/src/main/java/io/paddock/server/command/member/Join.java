@@ -4,6 +4,7 @@ import io.paddock.client.BlockingClient;
 import io.paddock.client.ClientException;
 import io.paddock.client.ConnectString;
 import io.paddock.common.AuthId;
+import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.policy.PolicyStatus;
 import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.command.terminal.Exit;
@@ -13,6 +14,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.SecretComparison;
 import io.paddock.server.storage.files.ChangeFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -172,6 +174,7 @@ final class Join extends MemberStep {
         }
         MemberCredentials.requireReconfigPermission(session);
         requirePolicyIfEnforced();
+        requireSessionSecretIfUsed();
         Path data = file.dataOfAnother();
         if (data != null && !file.knows(members)) {
             throw new IOException(
@@ -214,6 +217,21 @@ final class Join extends MemberStep {
             if (policy != null && policy.enforced()) {
                 throw new IOException(member + " enforces an access policy, which clients of this server would bypass."
                         + " Copy the policy file, and set accessPolicyFile in " + server.config);
+            }
+        }
+    }
+
+    /** A server without the secret would turn the owners of protected sessions away, and admit anyone with a computed password. */
+    private void requireSessionSecretIfUsed() throws IOException {
+        if (file.setting(Keys.SESSION_SECRET.name(), server.variable("PADDOCK_SERVER_FLAGS")) != null) {
+            return;
+        }
+        for (ConnectString.Server member : ConnectString.parse(servers).servers()) {
+            if (SecretComparison.requiresSecret(
+                    SecretStatus.parse(server.settings.probe().askIfAllowed(member, "peer")))) {
+                throw new IOException(
+                        member + " uses a session secret, without which this server cannot check session passwords."
+                                + " Copy the secret file, and set sessionSecretFile in " + server.config);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.command.status;
 
+import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.status.Space.Resource;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
@@ -10,6 +11,7 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.SecretComparison;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +79,7 @@ public final class StatusCommand implements Subcommand {
                 }
                 print(rows, verdict, terminal);
                 printObserverLag(rows, members.ensemble(), terminal);
+                secrets(rows).remarks().forEach(terminal::println);
             }
             if (!watch) {
                 return verdict.exit();
@@ -127,6 +130,17 @@ public final class StatusCommand implements Subcommand {
         }
     }
 
+    private static SecretComparison secrets(List<ServerRow> rows) {
+        return new SecretComparison(rows.stream().map(ServerRow::member).toList());
+    }
+
+    private static Map<String, Object> fields(SecretStatus secret) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("issues", secret.issued());
+        fields.put("accepts", secret.accepted());
+        return fields;
+    }
+
     private static Map<String, Object> fields(List<ServerRow> rows, Ensemble ensemble, Verdict verdict, Instant now) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("time", now.toString());
@@ -134,6 +148,9 @@ public final class StatusCommand implements Subcommand {
         fields.put("failures_tolerated", verdict.tolerated());
         fields.put("summary", verdict.summary());
         fields.put("problems", verdict.problems());
+        SecretComparison.Counts sessions = secrets(rows).counts();
+        fields.put("protected_sessions", sessions == null ? null : sessions.protectedSessions());
+        fields.put("unprotected_sessions", sessions == null ? null : sessions.unprotectedSessions());
         fields.put("servers", rows.stream().map(row -> fields(row, ensemble)).toList());
         return fields;
     }
@@ -159,6 +176,8 @@ public final class StatusCommand implements Subcommand {
         fields.put("tree_limit_bytes", row.usage().tree().limitBytes());
         fields.put("disk_bytes", row.usage().disk().bytes());
         fields.put("disk_limit_bytes", row.usage().disk().limitBytes());
+        SecretStatus secret = row.member().peer().secret();
+        fields.put("session_secret", secret == null ? null : fields(secret));
         fields.put("remarks", row.member().remarks());
         return fields;
     }

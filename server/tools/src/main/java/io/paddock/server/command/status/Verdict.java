@@ -11,6 +11,7 @@ import io.paddock.server.remote.Member;
 import io.paddock.server.remote.MemberComparison;
 import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.PolicyComparison;
+import io.paddock.server.remote.SecretComparison;
 import io.paddock.server.remote.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         rows.forEach(row -> addProblems(row, subject(row.member(), members), ensemble, problems));
         problems.addAll(
                 PolicyComparison.problems(rows.stream().map(ServerRow::member).toList()));
+        problems.addAll(new SecretComparison(members).problems());
         List<ServerRow> active = select(rows, row -> row.role().isActive());
         List<ServerRow> leaders = select(rows, row -> row.role() == Role.LEADER || row.role() == Role.STANDALONE);
         long recovered = rows.stream()

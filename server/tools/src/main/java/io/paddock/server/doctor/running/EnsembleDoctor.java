@@ -17,6 +17,7 @@ import io.paddock.server.remote.Members;
 import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.PolicyComparison;
 import io.paddock.server.remote.Probe;
+import io.paddock.server.remote.SecretComparison;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -102,6 +103,13 @@ public final class EnsembleDoctor {
         report.figure("servers", serving.size());
         for (String problem : PolicyComparison.problems(found.list())) {
             report.warning(Check.ACCESS_POLICY, "ensemble", problem, "Give every server the same valid file.");
+        }
+        for (String problem : new SecretComparison(found.list()).problems()) {
+            report.warning(
+                    Check.SESSION_SECRET,
+                    "ensemble",
+                    problem,
+                    "Give every server the same file, and restart those whose file has changed.");
         }
         MembershipCheck.run(serving, members, report);
         if (members != null) {

@@ -65,6 +65,14 @@ class MemberCommandTest {
     }
 
     @Test
+    void aJoiningServerNeedsTheSessionSecret() throws Exception {
+        String secret = "sessionSecretFile=" + Files.writeString(folder.resolve("secret"), "s".repeat(32));
+        Host first = first(OPEN + "\n" + secret);
+        assertThat(new Host("").join(Exit.FAILED, first.toString())).contains("set sessionSecretFile");
+        new Host(secret).join(Exit.OK, first.toString());
+    }
+
+    @Test
     void aMemberComesBackAtAnotherPlaceWithoutItsData() throws Exception {
         Host first = first(OPEN);
         Host old = new Host("");

@@ -1,0 +1,133 @@
+package io.paddock.server.remote;
+
+import static io.paddock.server.session.password.SessionPasswords.COMPUTED;
+
+import io.paddock.server.admin.SecretStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the servers' session secrets, and reports nothing if no server has one. Servers differ during each step of a rotation. That is a
+ * problem only if a server would refuse a password that another server's clients hold.
+ */
+public record SecretComparison(List<Member> members) {
+
+    /** Global and local sessions together. */
+    public record Counts(long protectedSessions, long unprotectedSessions) {}
+
+    public List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        for (Member member : known()) {
+            List<Member> issuers = known().stream()
+                    .filter(other -> !accepted(member).containsAll(inUse(secret(other))))
+                    .toList();
+            if (!issuers.isEmpty()) {
+                problems.add("The session passwords of " + names(issuers) + " cannot be checked by " + member.name()
+                        + (secret(member) == null
+                                ? ". It lacks sessionSecretFile, or runs ZooKeeper or an earlier release."
+                                : ". Its sessionSecretFile differs.")
+                        + " Clients that move there can lose their sessions.");
+            }
+        }
+        return problems;
+    }
+
+    /** What an operator must know before the next step. */
+    public List<String> remarks() {
+        if (members.stream().allMatch(member -> secret(member) == null)) {
+            return List.of();
+        }
+        Map<String, List<Member>> bySecrets = members.stream()
+                .collect(Collectors.groupingBy(SecretComparison::describe, LinkedHashMap::new, Collectors.toList()));
+        List<String> remarks = new ArrayList<>();
+        if (bySecrets.size() == 1) {
+            remarks.add("Session secret: every server " + describe(members.get(0)) + ".");
+        } else {
+            remarks.add("The session secrets differ:");
+            bySecrets.forEach((text, servers) -> remarks.add("  " + names(servers) + ": " + text));
+        }
+        Counts counts = counts();
+        if (counts != null) {
+            List<Member> open = acceptingComputed();
+            remarks.add("Sessions: " + counts.protectedSessions + " protected, " + counts.unprotectedSessions
+                    + " unprotected." + (open.isEmpty() ? "" : " Computed passwords work on " + names(open) + "."));
+        }
+        return remarks;
+    }
+
+    /** Returns null if no server has counted. A server without a secret does not report its local sessions. */
+    public Counts counts() {
+        List<SecretStatus> counted = members.stream()
+                .sorted(Comparator.comparingLong(member -> member.report().zxid()))
+                .map(SecretComparison::secret)
+                .filter(Objects::nonNull)
+                .filter(secret -> secret.sessions() != null)
+                .toList();
+        if (counted.isEmpty()) {
+            return null;
+        }
+        SecretStatus.Sessions newest = counted.get(counted.size() - 1).sessions();
+        long all = newest.global();
+        // Any server can resume a global session, so one that accepts computed passwords exposes them all.
+        long safe = acceptingComputed().isEmpty() ? newest.globalProtected() : 0;
+        for (SecretStatus server : counted) {
+            all += server.sessions().local();
+            safe += server.accepted().contains(COMPUTED) ? 0 : server.sessions().localProtected();
+        }
+        return new Counts(safe, all - safe);
+    }
+
+    /** Whether every other server needs a secret because of this one. The status is null for a server without a secret. */
+    public static boolean requiresSecret(SecretStatus server) {
+        return !inUse(server).stream().allMatch(COMPUTED::equals);
+    }
+
+    /** The sources of the passwords that the server's protected sessions may hold. */
+    private static List<String> inUse(SecretStatus server) {
+        if (server == null) {
+            return List.of();
+        } else if (server.issued() != null) {
+            return List.of(server.issued());
+        }
+        return server.sessions() != null && server.sessions().globalProtected() > 0 ? server.accepted() : List.of();
+    }
+
+    private List<Member> acceptingComputed() {
+        return known().stream()
+                .filter(member -> accepted(member).contains(COMPUTED))
+                .toList();
+    }
+
+    private List<Member> known() {
+        return members.stream().filter(SecretComparison::isKnown).toList();
+    }
+
+    /** Only the client port shows a server's secrets. */
+    private static boolean isKnown(Member member) {
+        return secret(member) != null || (member.isServing() && member.address() != null);
+    }
+
+    private static String describe(Member member) {
+        if (secret(member) != null) {
+            return secret(member).secrets();
+        }
+        return isKnown(member) ? "no sessionSecretFile, or ZooKeeper or an earlier release" : "unknown";
+    }
+
+    private static List<String> accepted(Member member) {
+        return secret(member) == null ? List.of(COMPUTED) : secret(member).accepted();
+    }
+
+    private static SecretStatus secret(Member member) {
+        return member.peer().secret();
+    }
+
+    private static String names(List<Member> servers) {
+        return servers.stream().map(Member::name).collect(Collectors.joining(" and "));
+    }
+}
