@@ -316,6 +316,7 @@ public interface Client extends Requests, AutoCloseable {
     /**
      * {@link #closeAsync}, and waits for it and for the callbacks that come before it, except in a callback and when
      * interrupted. A callback that takes longer than 2 s is not waited for, nor is an executor that runs none for so long.
+     * The last client also waits briefly until the library's threads have exited.
      */
     @Override
     void close();

@@ -3,6 +3,7 @@ package io.paddock.client;
 import io.paddock.client.session.SessionClient;
 import io.paddock.client.transport.ChannelSetup;
 import io.paddock.client.transport.ClientLoop;
+import io.paddock.client.transport.SharedLoop;
 import io.paddock.client.transport.TlsSetup;
 import io.paddock.common.Acl;
 import io.paddock.common.tls.TlsProblem;
@@ -293,7 +294,7 @@ public final class ClientBuilder {
             throw new IllegalArgumentException("TLS and read-only servers need a loop from ClientLoop.open(), not from"
                     + " ClientLoop.openLight()");
         }
-        return loop == null && shortLived && !needsNetty ? ClientLoop.openLight() : loop;
+        return loop == null && shortLived && !needsNetty ? SharedLoop.openSingleUse() : loop;
     }
 
     static Duration requirePositive(Duration value, String what) {

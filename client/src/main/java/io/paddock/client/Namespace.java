@@ -129,9 +129,10 @@ record Namespace(String root) {
         String path = inner(e.path());
         if (e instanceof TransactionRefusedException refused) {
             return new TransactionRefusedException(
-                    refused.failedIndex(), refused.failedOperation(), path, refused.codes());
-        } else if (e instanceof RefusedException) {
-            return RefusedException.of(e.code(), e.operation(), path);
+                            refused.failedIndex(), refused.failedOperation(), path, refused.codes())
+                    .withChrootOf(refused);
+        } else if (e instanceof RefusedException refused) {
+            return RefusedException.of(e.code(), e.operation(), path).withChrootOf(refused);
         }
         ClientException inner = e instanceof DidNotHappenException
                 ? new DidNotHappenException(e.code(), e.operation(), path, e.reason())

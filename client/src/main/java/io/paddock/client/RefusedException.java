@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.client.session.codec.Chroot;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.util.Locale;
@@ -12,6 +13,9 @@ public sealed class RefusedException extends DidNotHappenException
                 RefusedException.NotEmpty,
                 RefusedException.NoAuth,
                 TransactionRefusedException {
+
+    /** Set before the exception is published. */
+    private String chroot = "";
 
     RefusedException(int code, OpCode operation, String path, String what) {
         super(code, operation, path, what);
@@ -31,6 +35,34 @@ public sealed class RefusedException extends DidNotHappenException
             case NO_AUTH -> new NoAuth(operation, path);
             default -> new RefusedException(code, operation, path, reason(error));
         };
+    }
+
+    /** Notes the client's chroot for the message, and returns this exception. Internal: any release may change this method. */
+    public RefusedException below(Chroot root) {
+        // A recipe that creates a missing chroot fails with the path "/", which alone would mislead.
+        if (is(ErrorCode.NO_NODE) || "/".equals(path())) {
+            chroot = root.prefix();
+        }
+        return this;
+    }
+
+    RefusedException withChrootOf(RefusedException other) {
+        chroot = other.chroot;
+        return this;
+    }
+
+    @Override
+    public String getMessage() {
+        return super.getMessage() + chrootNote();
+    }
+
+    @Override
+    public String reason() {
+        return super.reason() + chrootNote();
+    }
+
+    private String chrootNote() {
+        return chroot.isEmpty() ? "" : " (below the connect string's chroot " + chroot + ", which must exist)";
     }
 
     static String reason(ErrorCode error) {

@@ -15,10 +15,18 @@ final class FirstStart {
 
     private static Thread begin() {
         LoggerFactory.getILoggerFactory(); // Not by two threads at once: slf4j complains of that.
-        Thread thread = new Thread(ClientPort::prepare, "paddock-prepare");
+        Thread thread = new Thread(FirstStart::load, "paddock-prepare");
         thread.setDaemon(true);
         thread.start();
         return thread;
+    }
+
+    private static void load() {
+        try {
+            ClientPort.prepare();
+        } catch (LinkageError wrongNetty) {
+            // The start fails in the same way, and explains it.
+        }
     }
 
     /** Runs a start; the loading is over when it returns. */

@@ -1,6 +1,7 @@
 package io.paddock.client.compound;
 
-import java.util.concurrent.Executor;
+import io.paddock.common.DaemonThreads;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -10,31 +11,73 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs delayed tasks without the JDK's common pool and its shared timer thread, both of which the application can block. A due task never waits for
- * another task. The threads are daemons, and exit when they are idle.
+ * another task. The threads are daemons, and exit when they are idle: at once if no client is open.
  *
  * <p>Thread-safe.
  */
 public final class Timers {
 
-    private static final int IDLE_S = 2;
+    private static final long IDLE_MS = 2_000;
+    private static final long EXIT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final ThreadFactory THREADS = work -> {
-        Thread thread = new Thread(work, "paddock-client-timer");
-        thread.setDaemon(true);
-        return thread;
-    };
+    /** A longer delay is a pause before a request. A shorter one may protect the order of callbacks, and is never cut. */
+    private static final long SHORT_MS = 100;
 
-    private static final Executor WORKERS =
-            new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS, new SynchronousQueue<>(), THREADS);
-    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, THREADS);
+    private static final DaemonThreads THREADS = new DaemonThreads();
+    private static final ThreadFactory FACTORY = work -> newThread(work, "paddock-client-timer");
+
+    private static final ThreadPoolExecutor WORKERS =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), FACTORY);
+    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, FACTORY);
+
+    /** Guarded by the class. */
+    private static int clients;
 
     static {
-        TIMER.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
+        keepIdleThreads(1);
         TIMER.allowCoreThreadTimeOut(true);
         TIMER.setRemoveOnCancelPolicy(true);
     }
 
     private Timers() {}
+
+    /** Creates a daemon thread that {@link #awaitThreads} waits for. Its work must end with its client. */
+    public static Thread newThread(Runnable work, String name) {
+        return THREADS.add(new Thread(work, name));
+    }
+
+    public static synchronized void onClientOpened() {
+        if (clients++ == 0) {
+            keepIdleThreads(IDLE_MS);
+        }
+    }
+
+    /** After the last client, paused retries run at once. They find their client closed, and complete their futures. */
+    public static synchronized void onClientEnded() {
+        if (--clients == 0) {
+            keepIdleThreads(1);
+            for (Runnable timer : TIMER.getQueue()) {
+                if (((Delayed) timer).getDelay(TimeUnit.MILLISECONDS) > SHORT_MS && TIMER.remove(timer)) {
+                    timer.run();
+                }
+            }
+        }
+    }
+
+    /** Waits for at most 2 s until the threads have exited, unless a client is open. */
+    public static void awaitThreads() throws InterruptedException {
+        long startNanos = System.nanoTime();
+        THREADS.awaitExitWhile(() -> isUnused() && System.nanoTime() - startNanos < EXIT_WAIT_NANOS);
+    }
+
+    private static synchronized boolean isUnused() {
+        return clients == 0;
+    }
+
+    private static void keepIdleThreads(long ms) {
+        TIMER.setKeepAliveTime(ms, TimeUnit.MILLISECONDS);
+        WORKERS.setKeepAliveTime(ms, TimeUnit.MILLISECONDS);
+    }
 
     /** Returns the action that cancels the task, unless the task is due already. */
     public static Runnable after(long delayMs, Runnable task) {

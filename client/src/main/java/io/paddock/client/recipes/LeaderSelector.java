@@ -83,8 +83,7 @@ public final class LeaderSelector implements AutoCloseable {
         this.candidate = candidate;
         this.task = Objects.requireNonNull(task, "task");
         this.closed = new RecipeFuture<>(client);
-        this.thread = new Thread(this::run, "paddock-leader-selector " + path);
-        thread.setDaemon(true);
+        this.thread = Timers.newThread(this::run, "paddock-leader-selector " + path);
     }
 
     /** Joins the queue below this path, which is created when needed. Other clients can read the candidate's name. */

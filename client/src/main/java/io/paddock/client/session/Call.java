@@ -3,10 +3,12 @@ package io.paddock.client.session;
 import io.paddock.client.ClientException;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
+import io.paddock.client.RefusedException;
 import io.paddock.client.RequestListener;
 import io.paddock.client.session.callback.CallbackFuture;
 import io.paddock.client.session.callback.CallbackQueue;
 import io.paddock.client.session.callback.Delivery;
+import io.paddock.client.session.codec.Chroot;
 import io.paddock.client.session.codec.ReplyReader;
 import io.paddock.client.watch.WatchTable;
 import io.paddock.common.ErrorCode;
@@ -64,6 +66,9 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
      */
     private RequestOutcomeNotifier end;
 
+    /** Null for a request that the session makes itself. */
+    private Chroot chroot;
+
     private WatchHook watchHook;
     private Runnable acceptHook;
     private BooleanSupplier needless;
@@ -90,6 +95,11 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
         this.request = request;
         this.reader = reader;
         this.onDelivered = onDelivered;
+    }
+
+    Call<T> below(Chroot root) {
+        chroot = root;
+        return this;
     }
 
     Call<T> watching(WatchHook hook) {
@@ -168,7 +178,7 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
         try {
             result = code == 0 ? reader.read(body, zxid) : reader.refused(code, op, path);
         } catch (ClientException e) {
-            failure = e;
+            failure = chroot != null && e instanceof RefusedException refused ? refused.below(chroot) : e;
         }
         if (watchHook != null) {
             watchHook.onReply(code, table);

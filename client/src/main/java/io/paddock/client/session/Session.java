@@ -72,6 +72,7 @@ final class Session {
     private final SessionIdentity identity;
     private final Silence silence;
     private final Ticker ticker;
+    private final ConnectFailures connectFailures = new ConnectFailures(LOG::warn);
 
     /** SASL authentication has succeeded. */
     private boolean loggedIn;
@@ -94,8 +95,7 @@ final class Session {
 
     Session(ClientOptions options) {
         this.options = options;
-        boolean loopIsShared = options.loop() == null;
-        this.loop = loopIsShared ? SharedLoop.acquire() : options.loop();
+        this.loop = options.loop() == null ? SharedLoop.acquire() : options.loop();
         this.chroot = new Chroot(options.connectString().chroot());
         this.steps = new CallbackQueue(loop.recipePool(), loop.recipePool(), null);
         this.callbacks = new CallbackQueue(
@@ -110,7 +110,7 @@ final class Session {
         this.connectionWaiters = new ConnectionWaiters(callbacks);
         this.connector = new Connector(this, options, identity);
         this.dispatcher = new Dispatcher(options, loop.executor(), callbacks, watches);
-        this.end = new SessionEnd(loop, loopIsShared, callbacks, steps, this::endWithLoop);
+        this.end = new SessionEnd(loop, callbacks, steps, this::endWithLoop);
     }
 
     /** Starts to connect. Called by the thread that created the session. */
@@ -272,7 +272,7 @@ final class Session {
         if (!over) {
             over = true;
             state = SessionState.CLOSED;
-            end.neverBegan();
+            end.leave();
         }
         task.run();
     }
@@ -392,6 +392,7 @@ final class Session {
 
     private void onReady(Link from, ConnectResponse response) {
         silence.onConnected(nowMs());
+        connectFailures.clear();
         connector.onConnected(response.readOnly());
         loggedIn = options.sasl() != null;
         ticker.set(identity.timeoutMs());
@@ -435,6 +436,7 @@ final class Session {
         } else {
             silence.onAttemptFailed();
             LOG.debug("No connection to {}: {}.", from.server(), why);
+            connectFailures.onFailure(from.server(), why, connector.serverCount(), nowMs());
             if (from.hasAsked()) {
                 forgetZxidIfNoServerHasIt();
             }

@@ -573,7 +573,7 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
     }
 
     private <T> Call<T> call(OpCode op, String path, ClientRequest request, ReplyReader<T> reader) {
-        return new Call<>(queue, op, path, request, reader, onDelivered);
+        return new Call<>(queue, op, path, request, reader, onDelivered).below(chroot);
     }
 
     <T> Call<T> submit(OpCode op, String path, ClientRequest request, ReplyReader<T> reader) {

@@ -1,5 +1,6 @@
 package io.paddock.client.session;
 
+import io.paddock.client.compound.Timers;
 import io.paddock.client.session.callback.CallbackQueue;
 import io.paddock.client.transport.ClientLoop;
 import io.paddock.client.transport.SharedLoop;
@@ -21,7 +22,6 @@ final class SessionEnd {
     private static final long LOOK_MS = 100;
 
     private final ClientLoop loop;
-    private final boolean loopIsShared;
     private final CallbackQueue callbacks;
     private final CallbackQueue steps;
     private final Runnable onLoopClosed;
@@ -29,18 +29,16 @@ final class SessionEnd {
     /** Complete when nobody is to wait any longer. Used by any thread. */
     private final CompletableFuture<Void> left = new CompletableFuture<>();
 
+    /** A callback blocks its thread, so it is useless to wait for the threads. Read by any thread. */
+    private volatile boolean stuck;
+
     /** @param onLoopClosed ends the session, as its loop is closed before it */
-    SessionEnd(
-            ClientLoop loop,
-            boolean loopIsShared,
-            CallbackQueue callbacks,
-            CallbackQueue steps,
-            Runnable onLoopClosed) {
+    SessionEnd(ClientLoop loop, CallbackQueue callbacks, CallbackQueue steps, Runnable onLoopClosed) {
         this.loop = loop;
-        this.loopIsShared = loopIsShared;
         this.callbacks = callbacks;
         this.steps = steps;
         this.onLoopClosed = onLoopClosed;
+        Timers.onClientOpened();
     }
 
     /** The session begins. */
@@ -58,18 +56,19 @@ final class SessionEnd {
         } catch (ExecutionException e) {
             throw new IllegalStateException("the end never fails", e);
         }
-    }
-
-    /** All is told, or cannot be. Any thread. */
-    void leave() {
-        if (left.complete(null) && loopIsShared) {
-            SharedLoop.release();
+        if (!stuck) {
+            Timers.awaitThreads();
+            loop.awaitThreads();
         }
     }
 
-    /** The session never ran, as its loop had ended. Any thread. */
-    void neverBegan() {
-        left.complete(null);
+    /** All is told, or cannot be. Any thread. */
+    synchronized void leave() {
+        if (!left.isDone()) {
+            SharedLoop.release(loop);
+            Timers.onClientEnded();
+            left.complete(null);
+        }
     }
 
     /** From now on sees to it that the last callbacks run, or that nobody waits for them. */
@@ -78,6 +77,7 @@ final class SessionEnd {
             loop.remove(onLoopClosed);
         } else if (steps.isStuck(Session.nowMs()) || (callbacks.isStuck(Session.nowMs()) && !callbacks.rescue())) {
             LOG.warn("An application callback has not returned; closing the client without waiting for it.");
+            stuck = true;
             leave();
             loop.remove(onLoopClosed);
         } else if (!loop.isEnding()) {

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,16 +31,11 @@ final class CallbackPool implements Executor {
     private final AtomicBoolean watched = new AtomicBoolean();
     private volatile boolean timerEnds;
 
-    CallbackPool(String name, int threadsMin, ScheduledExecutorService timer) {
+    CallbackPool(ThreadFactory threads, int threadsMin, ScheduledExecutorService timer) {
         this.threadsMin = threadsMin;
         this.timer = timer;
         pool = new ThreadPoolExecutor(
-                threadsMin,
-                threadsMin,
-                ClientLoop.IDLE_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new DaemonThreads(name));
+                threadsMin, threadsMin, ClientLoop.IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
         pool.allowCoreThreadTimeOut(true);
     }
 
@@ -62,9 +58,10 @@ final class CallbackPool implements Executor {
         return given.get() - endedFirst;
     }
 
-    /** The timer looks no more, and the clients have last things to tell: each task gets a thread at once. */
+    /** The timer looks no more, and the clients have last things to tell: each task gets a thread at once, and no thread stays idle. */
     void onTimerEnds() {
         timerEnds = true;
+        pool.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
         watchIfBusy();
     }
 

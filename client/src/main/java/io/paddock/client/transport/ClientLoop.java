@@ -1,6 +1,8 @@
 package io.paddock.client.transport;
 
 import io.netty.channel.EventLoop;
+import io.paddock.common.DaemonThreads;
+import io.paddock.common.NettyVersions;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,12 +23,15 @@ public final class ClientLoop implements AutoCloseable {
 
     static final int IDLE_S = 5;
 
+    private static final long EXIT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final DaemonThreads threads = new DaemonThreads();
     private final IoThread thread;
     private final CallbackPool workers;
     private final CallbackPool recipeWorkers;
 
     /** Apart from the callbacks: those may block, and a lost connection must be replaced all the same. */
-    private final Executor connecting = pool("paddock-client-resolve", 2);
+    private final ThreadPoolExecutor connecting = pool("paddock-client-resolve", 2);
 
     private final Resolver resolver;
 
@@ -35,17 +40,38 @@ public final class ClientLoop implements AutoCloseable {
 
     private boolean closed;
 
-    private ClientLoop(IoThread thread) {
-        this.thread = thread;
+    private volatile boolean closeCalled;
+
+    /** The library has opened this loop for one client, and closes it with that client. */
+    final boolean singleUse;
+
+    ClientLoop(boolean light, boolean singleUse) {
+        this.singleUse = singleUse;
+        this.thread = light ? new LightThread(threads) : new NettyThread(threads);
         int threadsMin = Math.max(4, Runtime.getRuntime().availableProcessors());
-        this.workers = new CallbackPool("paddock-client-callback", threadsMin, thread.executor());
-        this.recipeWorkers = new CallbackPool("paddock-client-recipe", threadsMin, thread.executor());
+        this.workers = new CallbackPool(threads.named("paddock-client-callback"), threadsMin, thread.executor());
+        this.recipeWorkers = new CallbackPool(threads.named("paddock-client-recipe"), threadsMin, thread.executor());
         this.resolver = new Resolver(connecting, !isLight());
     }
 
-    /** On Linux with epoll, elsewhere with NIO. */
+    /**
+     * Uses epoll if it is available, and otherwise NIO.
+     *
+     * @throws IllegalStateException if the application's Netty modules do not work together
+     */
     public static ClientLoop open() {
-        return new ClientLoop(new NettyThread());
+        try {
+            return new ClientLoop(false, false);
+        } catch (LinkageError e) {
+            throw new IllegalStateException(explain(e), e);
+        }
+    }
+
+    static String explain(LinkageError error) {
+        return new NettyVersions(ClientLoop.class.getClassLoader())
+                .explain(
+                        error,
+                        "Use paddock-client-shaded, or import io.netty:netty-bom to give all modules one version, 4.1 or 4.2");
     }
 
     /**
@@ -53,7 +79,7 @@ public final class ClientLoop implements AutoCloseable {
      * instead. Not for clients with TLS, or that allow read-only servers. It need not be closed: its thread ends when it is idle.
      */
     public static ClientLoop openLight() {
-        return new ClientLoop(new LightThread());
+        return new ClientLoop(true, false);
     }
 
     /** Whether it is of {@link #openLight}. */
@@ -128,6 +154,8 @@ public final class ClientLoop implements AutoCloseable {
     /** Ends the thread without waiting for it; clients that still use it end with it. */
     @Override
     public void close() {
+        closeCalled = true;
+        connecting.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
         try {
             executor().execute(() -> {
                 closed = true;
@@ -141,10 +169,19 @@ public final class ClientLoop implements AutoCloseable {
         thread.end();
     }
 
+    /** After {@link #close}, waits for at most 2 s until the loop's threads have exited. Returns at once if the loop is open, and in those threads. */
+    public void awaitThreads() throws InterruptedException {
+        long startNanos = System.nanoTime();
+        threads.awaitExitWhile(() -> closeCalled && System.nanoTime() - startNanos < EXIT_WAIT_NANOS);
+        if (closeCalled) {
+            ClassLoaderLeaks.evictRecordClasses();
+        }
+    }
+
     /** The queue holds at most one task per attempt to connect. */
-    private static ThreadPoolExecutor pool(String name, int threads) {
+    private ThreadPoolExecutor pool(String name, int size) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads, threads, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads(name));
+                size, size, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads.named(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

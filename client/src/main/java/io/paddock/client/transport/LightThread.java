@@ -1,5 +1,6 @@
 package io.paddock.client.transport;
 
+import io.paddock.common.DaemonThreads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -9,13 +10,15 @@ import java.util.concurrent.TimeUnit;
 final class LightThread implements IoThread {
 
     private final ScheduledThreadPoolExecutor executor;
+    private final DaemonThreads threads;
 
     /** Written by whoever brings a task while there is none, read by any thread. */
     private volatile Thread thread;
 
-    LightThread() {
+    LightThread(DaemonThreads threads) {
+        this.threads = threads;
         executor = new ScheduledThreadPoolExecutor(1, work -> {
-            Thread made = new DaemonThreads(NAME).newThread(work);
+            Thread made = threads.named(NAME).newThread(work);
             thread = made;
             return made;
         });
@@ -45,7 +48,7 @@ final class LightThread implements IoThread {
         if (setup != ChannelSetup.PLAIN) {
             throw new IllegalStateException("a light loop supports only plaintext connections");
         }
-        return new SocketPipe(executor, frames);
+        return new SocketPipe(executor, frames, threads);
     }
 
     @Override

@@ -44,7 +44,13 @@ final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel made) {
-                        setup.install(made.pipeline(), host, address.getPort());
+                        try {
+                            setup.install(made.pipeline(), host, address.getPort());
+                        } catch (LinkageError e) {
+                            channel = made;
+                            fail(e);
+                            return;
+                        }
                         made.pipeline().addLast(NettyPipe.this);
                     }
                 })
@@ -119,6 +125,12 @@ final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
 
     /** In the words of the system, without those of the call that met it. */
     private void fail(Throwable cause) {
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof LinkageError error) {
+                frames.close(ClientLoop.explain(error));
+                return;
+            }
+        }
         String message = cause.getMessage();
         frames.close(
                 message == null

@@ -1,38 +1,87 @@
 package io.paddock.client.transport;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocal;
+import io.paddock.common.DaemonThreads;
+import io.paddock.common.NettyVersions;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** A Netty event loop: one thread for any number of connections, with or without TLS. Thread-safe. */
+/** A Netty 4.1 or 4.2 event loop: one thread for any number of connections, with or without TLS. Thread-safe. */
 final class NettyThread implements IoThread {
 
-    private final MultiThreadIoEventLoopGroup group;
+    private final EventLoop loop;
     private final Class<? extends Channel> channelType;
 
-    NettyThread() {
-        boolean epoll = Epoll.isAvailable();
-        IoHandlerFactory factory = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(NAME, true), factory);
-        channelType = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
+    NettyThread(DaemonThreads threads) {
+        ClassLoaderLeaks.loadNettyWithoutFlightRecorder();
+        boolean callerUsesNetty = FastThreadLocal.size() > 0;
+        try {
+            ThreadFactory netty = new DefaultThreadFactory(NAME, true);
+            NettyVersions versions = new NettyVersions(NettyThread.class.getClassLoader());
+            boolean mixed = versions.has("4.1") && versions.has("4.2");
+            if (mixed) {
+                Unpooled.buffer(1).release(); // A buffer module that does not fit fails here, not at each request.
+            }
+            // In a mixture, the core modules usually match, and only epoll does not.
+            boolean epoll = !mixed && hasEpoll();
+            channelType = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
+            loop = newLoop(epoll, work -> threads.add(netty.newThread(work)));
+        } finally {
+            if (!callerUsesNetty) {
+                // Netty's thread-local map in a servlet container's thread would retain the application's class loader.
+                FastThreadLocal.removeAll();
+            }
+        }
+    }
+
+    private static boolean hasEpoll() {
+        try {
+            // When Netty's native library is unloaded, it unregisters the methods of the system class loader's Netty.
+            ClassLoader system = ClassLoader.getSystemClassLoader();
+            boolean secondCopy = !system.equals(Epoll.class.getClassLoader())
+                    && system.getResource("io/netty/channel/unix/Socket.class") != null;
+            return !secondCopy && Epoll.isAvailable();
+        } catch (LinkageError absent) {
+            return false;
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Netty 4.1 has only these groups.
+    private static EventLoop newLoop(boolean epoll, ThreadFactory factory) {
+        try {
+            // The shutdown of a group starts Netty's global executor, whose thread would outlive the client by 1 s.
+            return new SingleThreadIoEventLoop(
+                    null, factory, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        } catch (LinkageError netty41) {
+            // Through the interface, because the classes' next() has another return type in 4.1.
+            EventLoopGroup group = epoll
+                    ? new io.netty.channel.epoll.EpollEventLoopGroup(1, factory)
+                    : new io.netty.channel.nio.NioEventLoopGroup(1, factory);
+            return group.next();
+        }
     }
 
     Bootstrap bootstrap() {
-        return new Bootstrap().group(executor()).channel(channelType);
+        Bootstrap bootstrap = new Bootstrap().group(loop).channel(channelType);
+        // Addresses are resolved already, and a resolver also starts the global executor. Early 4.1 lacks the method.
+        return loop.parent() == null ? bootstrap.disableResolver() : bootstrap;
     }
 
     @Override
     public EventLoop executor() {
-        return group.next();
+        return loop;
     }
 
     @Override
@@ -53,6 +102,6 @@ final class NettyThread implements IoThread {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the end.
     public void end() {
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+        loop.shutdownGracefully(0, 2, TimeUnit.SECONDS);
     }
 }

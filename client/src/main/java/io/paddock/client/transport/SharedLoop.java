@@ -1,8 +1,7 @@
 package io.paddock.client.transport;
 
 /**
- * The loop of all clients that bring none: started by the first, ended by the last. The one place of the client with
- * state of the whole process, because that is what a shared thread is.
+ * The loop of all clients that bring none: started by the first, ended by the last. Thread-safe.
  */
 public final class SharedLoop {
 
@@ -20,10 +19,16 @@ public final class SharedLoop {
         return loop;
     }
 
-    /** One user less. */
-    public static synchronized void release() {
-        users--;
-        if (users == 0) {
+    /** Opens a light loop that {@link #release} closes. */
+    public static ClientLoop openSingleUse() {
+        return new ClientLoop(true, true);
+    }
+
+    /** A client has stopped using this loop. A loop that the application has opened stays open. */
+    public static synchronized void release(ClientLoop used) {
+        if (used.singleUse) {
+            used.close();
+        } else if (used == loop && --users == 0) {
             loop.close();
             loop = null;
         }

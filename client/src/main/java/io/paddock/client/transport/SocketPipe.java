@@ -1,5 +1,6 @@
 package io.paddock.client.transport;
 
+import io.paddock.common.DaemonThreads;
 import io.paddock.common.wire.WireOutput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +28,8 @@ final class SocketPipe implements Pipe {
     private final Executor owner;
     private final FrameChannel frames;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(new DaemonThreads("paddock-client-write"));
+    private final ExecutorService writer;
+    private final DaemonThreads threads;
 
     /** Lets the reader fill its one buffer again. */
     private final Semaphore nextRead = new Semaphore(0);
@@ -35,14 +37,16 @@ final class SocketPipe implements Pipe {
     private long unsentBytes;
     private boolean writable = true;
 
-    SocketPipe(Executor owner, FrameChannel frames) {
+    SocketPipe(Executor owner, FrameChannel frames, DaemonThreads threads) {
         this.owner = owner;
         this.frames = frames;
+        this.threads = threads;
+        this.writer = Executors.newSingleThreadExecutor(threads.named("paddock-client-write"));
     }
 
     @Override
     public void connect(InetSocketAddress address) {
-        new DaemonThreads("paddock-client-read").newThread(() -> read(address)).start();
+        threads.named("paddock-client-read").newThread(() -> read(address)).start();
     }
 
     private void read(InetSocketAddress address) {

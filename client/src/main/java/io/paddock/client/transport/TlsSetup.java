@@ -2,8 +2,8 @@ package io.paddock.client.transport;
 
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ImmediateExecutor;
+import io.paddock.common.DaemonThreads;
 import io.paddock.common.tls.FileState;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
@@ -35,10 +35,10 @@ public final class TlsSetup implements ChannelSetup {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1,
                 1,
-                5,
-                TimeUnit.SECONDS,
+                1,
+                TimeUnit.NANOSECONDS, // Nothing closes this pool, so its thread must not stay idle.
                 new LinkedBlockingQueue<>(),
-                new DefaultThreadFactory("paddock-client-tls", true));
+                new DaemonThreads().named("paddock-client-tls"));
         thread.allowCoreThreadTimeOut(true);
         return thread;
     }

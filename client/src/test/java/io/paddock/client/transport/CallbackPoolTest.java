@@ -2,6 +2,7 @@ package io.paddock.client.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -38,7 +39,7 @@ class CallbackPoolTest {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         CountDownLatch begun = new CountDownLatch(TASKS);
         try {
-            CallbackPool pool = new CallbackPool("paddock-client-callback", 2, timer);
+            CallbackPool pool = new CallbackPool(new DaemonThreads().named("callback"), 2, timer);
             for (int i = 0; i < TASKS; i++) {
                 pool.execute(() -> waitForAll(begun));
             }

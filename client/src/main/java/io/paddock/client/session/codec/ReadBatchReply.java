@@ -24,10 +24,12 @@ public final class ReadBatchReply implements ReplyReader<ReadBatchResult> {
     private final ReadBatch batch;
     private final List<Read> reads;
     private final MultiRead request;
+    private final Chroot chroot;
 
     /** Takes the reads as they are now. */
     public ReadBatchReply(ReadBatch batch, Chroot chroot) {
         this.batch = batch;
+        this.chroot = chroot;
         this.reads = List.copyOf(batch.reads());
         this.request = new MultiRead(
                 reads.stream().map(read -> operation(read, chroot)).toList());
@@ -55,13 +57,13 @@ public final class ReadBatchReply implements ReplyReader<ReadBatchResult> {
         return new ReadBatchResult(batch, results, zxid);
     }
 
-    private static Object result(MultiResult part, Read read) {
+    private Object result(MultiResult part, Read read) {
         if (part.body() instanceof ServerReply.DataReply data) {
             return new NodeData(data.data(), data.stat());
         } else if (part.body() instanceof ServerReply.ChildrenReply children) {
             return children.children();
         } else if (part.err() != 0) {
-            return RefusedException.of(part.err(), read.op(), read.path());
+            return RefusedException.of(part.err(), read.op(), read.path()).below(chroot);
         }
         throw new MalformedRecord("a result of another kind than the read: " + part);
     }

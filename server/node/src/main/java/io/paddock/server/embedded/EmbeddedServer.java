@@ -1,5 +1,6 @@
 package io.paddock.server.embedded;
 
+import io.paddock.common.NettyVersions;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.FatalHandler;
@@ -67,7 +68,20 @@ public final class EmbeddedServer implements AutoCloseable {
     /** The same on another disk, by another clock or over other wires: for tests. */
     public static EmbeddedServer start(Configuration configuration, FatalHandler onFailure, Machine machine)
             throws IOException {
-        ServerConfig config = configuration.read();
+        try {
+            return start(configuration.read(), onFailure, machine);
+        } catch (LinkageError e) {
+            NettyVersions netty = new NettyVersions(EmbeddedServer.class.getClassLoader());
+            if (!netty.has("4.1")) {
+                throw e;
+            }
+            String cure = "The server needs Netty 4.2: import io.netty:netty-bom 4.2, or use paddock-testing-shaded";
+            throw new IllegalStateException(netty.explain(e, cure), e);
+        }
+    }
+
+    private static EmbeddedServer start(ServerConfig config, FatalHandler onFailure, Machine machine)
+            throws IOException {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         Object changes = new Object();
         PaddockServer server = new PaddockServer(

@@ -1,0 +1,52 @@
+package io.paddock.client.transport;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.runtime.ObjectMethods;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** Prevents references from the JDK that would retain the class loader of an undeployed application. Thread-safe. */
+final class ClassLoaderLeaks {
+
+    /** The shaded client has a relocated name here, so it does not affect the application's Netty. */
+    private static final String NETTY_JFR = "io.netty.jfr.enabled";
+
+    private static final boolean UNLOADABLE =
+            !ClassLoader.getSystemClassLoader().equals(ClassLoaderLeaks.class.getClassLoader());
+
+    private ClassLoaderLeaks() {}
+
+    /** Netty 4.2 adds a listener to Flight Recorder, and offers no way to remove it. An explicit setting of the property stays in force. */
+    static void loadNettyWithoutFlightRecorder() {
+        // All applications of a container share the interned string, as they share the property.
+        synchronized (NETTY_JFR) {
+            if (UNLOADABLE && System.getProperties().putIfAbsent(NETTY_JFR, "false") == null) {
+                try {
+                    Class.forName("io.netty.util.internal.PlatformDependent");
+                } catch (ClassNotFoundException e) {
+                    throw new LinkageError("Netty is missing", e);
+                } finally {
+                    System.clearProperty(NETTY_JFR);
+                }
+            }
+        }
+    }
+
+    /** Java 17 keeps the last record class whose generated methods it has linked, in {@code MethodHandle.asTypeCache}. This links them for a JDK class. */
+    static void evictRecordClasses() {
+        if (!UNLOADABLE || Runtime.version().feature() > 17) {
+            return;
+        }
+        try {
+            MethodHandle getter = MethodHandles.identity(String.class);
+            for (String method : List.of("equals", "hashCode", "toString")) {
+                ObjectMethods.bootstrap(
+                        MethodHandles.lookup(), method, MethodHandle.class, String.class, "value", getter);
+            }
+        } catch (Throwable e) {
+            LoggerFactory.getLogger(ClassLoaderLeaks.class)
+                    .debug("Cannot evict record classes from the JDK's cache.", e);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.paddock.common;
+
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/** Creates the daemon threads of one owner, and waits until they have exited. Thread-safe. */
+public final class DaemonThreads {
+
+    private static final long CHECK_MS = 10;
+
+    private final Set<Thread> threads = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** Returns a factory that appends a number to the name. */
+    public ThreadFactory named(String name) {
+        AtomicInteger created = new AtomicInteger();
+        return work -> add(new Thread(work, name + "-" + created.incrementAndGet()));
+    }
+
+    /** Adds a thread that has not started yet, and returns it. */
+    public synchronized Thread add(Thread thread) {
+        thread.setDaemon(true);
+        threads.add(thread);
+        return thread;
+    }
+
+    /** Returns when no thread is alive or the condition is false, and at once if the caller is one of the threads. */
+    public void awaitExitWhile(BooleanSupplier condition) throws InterruptedException {
+        for (Thread next = nextToAwait(); next != null && condition.getAsBoolean(); next = nextToAwait()) {
+            next.join(CHECK_MS);
+        }
+    }
+
+    private synchronized Thread nextToAwait() {
+        if (threads.contains(Thread.currentThread())) {
+            return null;
+        }
+        // During the first pass, a thread may start another one and exit. The lock prevents further new threads.
+        for (int pass = 0; pass < 2; pass++) {
+            for (Thread thread : threads) {
+                if (thread.isAlive()) {
+                    return thread;
+                }
+            }
+        }
+        return null;
+    }
+}
