@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * The JUnit extension that implements {@link PaddockTest}. It keeps all state in the context of the test or of the test
- * class.
+ * The JUnit extension that implements {@link PaddockTest}. It keeps its state in the context of the test or of the test
+ * class, and in {@link StaticServers}.
  */
 public final class PaddockExtension
         implements BeforeAllCallback,
@@ -39,27 +40,34 @@ public final class PaddockExtension
         /** Of instances that live on, to be filled anew. */
         private final List<ServerField> fields = new ArrayList<>();
 
-        void close() {
-            fields.forEach(field -> field.set(null));
-            for (AutoCloseable server : servers) {
-                close(server);
-            }
-            servers.clear();
+        /** The servers of static fields that other classes may use too, and that this context must not close by itself. */
+        private final List<AutoCloseable> shared = new CopyOnWriteArrayList<>();
+
+        private final List<StaticServers.Slot> slots = new ArrayList<>();
+
+        List<AutoCloseable> all() {
+            List<AutoCloseable> all = new ArrayList<>(shared);
+            all.addAll(servers);
+            return all;
         }
 
-        private static void close(AutoCloseable server) {
-            if (server instanceof TestServer one) {
-                one.close();
-            } else if (server instanceof TestEnsemble several) {
-                several.close();
+        void close() {
+            fields.forEach(field -> field.set(null));
+            slots.forEach(StaticServers.Slot::release);
+            slots.clear();
+            for (AutoCloseable server : servers) {
+                if (!includes(shared, server)) {
+                    ServerField.close(server);
+                }
             }
+            servers.clear();
         }
     }
 
     @Override
     public void beforeAll(ExtensionContext context) throws IllegalAccessException {
         for (ServerField field : staticFields(context)) {
-            fill(context, field);
+            fillStatic(context, field);
         }
         for (ServerField field : instanceFields(context)) {
             adopt(
@@ -72,6 +80,20 @@ public final class PaddockExtension
     public void beforeEach(ExtensionContext context) throws IllegalAccessException {
         for (ServerField field : instanceFields(context)) {
             fill(context, field);
+        }
+    }
+
+    private static void fillStatic(ExtensionContext context, ServerField field) {
+        Opened opened = opened(context);
+        StaticServers.Slot slot = StaticServers.slot(field);
+        AutoCloseable started = slot.acquire(() -> start(context, field.type()));
+        if (started != null) {
+            opened.slots.add(slot);
+            opened.shared.add(started);
+        } else if (field.value() != null && StaticServers.isInBaseClass(field, context.getRequiredTestClass())) {
+            opened.shared.add(field.value()); // Its initializer runs only once, so the server lives as long as the JVM.
+        } else {
+            adopt(context, field.value());
         }
     }
 
@@ -98,9 +120,13 @@ public final class PaddockExtension
     }
 
     private static boolean holds(ExtensionContext context, AutoCloseable server) {
-        List<AutoCloseable> held = new ArrayList<>(opened(context).servers);
+        List<AutoCloseable> held = opened(context).all();
         staticFields(context).forEach(field -> held.add(field.value()));
         instanceFields(context).forEach(field -> held.add(field.value()));
+        return includes(held, server);
+    }
+
+    private static boolean includes(List<AutoCloseable> held, AutoCloseable server) {
         return held.contains(server)
                 || held.stream()
                         .anyMatch(each -> each instanceof TestEnsemble ensemble
@@ -207,12 +233,11 @@ public final class PaddockExtension
     }
 
     private static Throwable withLastWords(ExtensionContext context, Throwable failure) {
-        for (ExtensionContext each : withParents(context).toList()) {
-            for (AutoCloseable server : List.copyOf(opened(each).servers)) {
-                String words = server instanceof TestServer one ? one.lastWords() : ((TestEnsemble) server).lastWords();
-                failure.addSuppressed(new LastWords(words));
-            }
-        }
+        withParents(context)
+                .flatMap(each -> opened(each).all().stream())
+                .distinct()
+                .map(server -> server instanceof TestServer one ? one.lastWords() : ((TestEnsemble) server).lastWords())
+                .forEach(words -> failure.addSuppressed(new LastWords(words)));
         return failure;
     }
 }

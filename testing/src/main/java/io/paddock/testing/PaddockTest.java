@@ -31,6 +31,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>A field that already has a server keeps it. The extension closes that server with the test instance (after the class for a static
  * field or {@code PER_CLASS}), unless the class or an enclosing class still holds it.
  *
+ * <p>A static field of a base class serves every subclass. If it is empty, subclasses that run at the same time share one server, with the
+ * settings of the first. If the base class has put a server into it, that server runs until the JVM exits.
+ *
  * <p>This annotation also works, with its settings, as part of a composed annotation.
  *
  * <p>The report of a failed test has the servers' latest actions among its suppressed exceptions. Tests may run in parallel.

@@ -16,6 +16,14 @@ record ServerField(Field field, Object instance) {
         return type == TestServer.class || type == TestEnsemble.class;
     }
 
+    static void close(AutoCloseable server) {
+        if (server instanceof TestServer one) {
+            one.close();
+        } else if (server instanceof TestEnsemble several) {
+            several.close();
+        }
+    }
+
     /** Returns the static fields, inherited ones included. */
     static List<ServerField> ofClass(Class<?> type) {
         return find(type, null);
