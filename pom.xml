@@ -29,6 +29,11 @@
     <module>server</module>
     <module>testing</module>
     <module>client/micrometer</module>
+    <module>shaded</module>
+    <module>shaded/logging</module>
+    <module>shaded/client</module>
+    <module>shaded/micrometer</module>
+    <module>shaded/testing</module>
     <module>src-test/support</module>
     <module>src-test/simulation</module>
     <module>src-test/schedules</module>
@@ -48,6 +53,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The date of the release, which all files in jars and packages get. A fixed date makes the build reproducible. -->
     <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
+    <module.descriptor>${project.basedir}/src/main/module/module-info.java</module.descriptor>
 
     <!-- The slow tests have these tags. The profiles of the same names run them, and so does "named-tests". -->
     <excludedGroups>long,extended</excludedGroups>
@@ -330,6 +336,30 @@
             </archive>
           </configuration>
         </plugin>
+        <!--
+          Adds the module descriptor to the finished jar, so the compiler and the tests stay on the class path. It writes local
+          times, so .mvn/jvm.config sets the time zone to keep the jars reproducible.
+        -->
+        <plugin>
+          <groupId>org.moditect</groupId>
+          <artifactId>moditect-maven-plugin</artifactId>
+          <version>1.3.0.Final</version>
+          <executions>
+            <execution>
+              <id>module-descriptor</id>
+              <phase>package</phase>
+              <goals>
+                <goal>add-module-info</goal>
+              </goals>
+              <configuration>
+                <overwriteExistingFiles>true</overwriteExistingFiles>
+                <module>
+                  <moduleInfoFile>${module.descriptor}</moduleInfoFile>
+                </module>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
@@ -339,7 +369,7 @@
             <doclint>none</doclint>
             <notimestamp>true</notimestamp>
             <detectJavaApiLink>false</detectJavaApiLink>
-            <!-- Our names for modules are for others: nothing here is a module. -->
+            <!-- The sources are compiled without module descriptors. -->
             <legacyMode>true</legacyMode>
             <failOnError>false</failOnError>
           </configuration>
@@ -651,6 +681,16 @@
               <executions>
                 <execution>
                   <id>sources</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.moditect</groupId>
+              <artifactId>moditect-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>module-descriptor</id>
                   <phase>none</phase>
                 </execution>
               </executions>

@@ -59,6 +59,21 @@
         <artifactId>paddock-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-client-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-micrometer-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-testing-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

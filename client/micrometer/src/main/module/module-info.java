@@ -1,0 +1,9 @@
+/** Metrics and traces of the client library. */
+module io.paddock.client.micrometer {
+    requires transitive io.paddock.client;
+    requires transitive micrometer.core;
+    requires transitive micrometer.observation;
+    requires micrometer.commons;
+
+    exports io.paddock.client.micrometer;
+}

@@ -1,0 +1,17 @@
+/** What the client and the server share. The server may be on the class path, so all packages are exported to everybody. */
+module io.paddock.common {
+    requires java.naming;
+    requires java.security.jgss;
+    requires transitive java.security.sasl;
+
+    exports io.paddock.common;
+    exports io.paddock.common.login;
+    exports io.paddock.common.protocol;
+    exports io.paddock.common.tls;
+    exports io.paddock.common.tracking;
+    exports io.paddock.common.wire;
+
+    // As a provider, this module is also resolved for the server's automatic modules, which cannot require it.
+    provides javax.security.auth.spi.LoginModule with
+            io.paddock.common.login.DigestLoginModule;
+}

@@ -1,0 +1,27 @@
+/** The client library with its own copy of Netty. */
+module io.paddock.client {
+    requires transitive io.paddock.common;
+    requires java.logging;
+    requires jdk.unsupported;
+    requires static java.management;
+    requires static jdk.jfr;
+
+    exports io.paddock.client;
+    exports io.paddock.client.compound;
+    exports io.paddock.client.recipes;
+    exports io.paddock.client.recipes.claims;
+    exports io.paddock.client.recipes.support;
+    exports io.paddock.client.session;
+    exports io.paddock.client.session.callback;
+    exports io.paddock.client.session.codec;
+    exports io.paddock.client.support;
+    exports io.paddock.client.transport;
+    exports io.paddock.client.watch;
+
+    // ChannelSetup and ClientLoop expose these types.
+    exports io.paddock.shaded.client.io.netty.buffer;
+    exports io.paddock.shaded.client.io.netty.channel;
+    exports io.paddock.shaded.client.io.netty.handler.ssl;
+    exports io.paddock.shaded.client.io.netty.util;
+    exports io.paddock.shaded.client.io.netty.util.concurrent;
+}
