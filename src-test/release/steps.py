@@ -88,6 +88,7 @@ STEPS = [
     Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), jdk=None),
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/")),
     Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",)),
+    *(Step(f"consumers-jdk{jdk}", "src-test/consumers/run", ("src-test/consumers/", "docs/"), jdk=jdk) for jdk in (17, 25)),
     Step("clickhouse", f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore", ("src-test/clickhouse/",)),
     Step(
         "windows",
