@@ -201,7 +201,9 @@ public final class FourLetterWords {
         Number drained = metrics.gaugeNow(Metric.SERVER_DRAINED);
         PolicyView policy = server.policyView();
         SecretStatus secret = server.secretStatus(totals != null);
+        Number others = metrics.gaugeNow(Metric.SECOND_ENSEMBLE_SERVERS);
         return PeerText.directions(config, server.member())
+                + (others == null ? "" : "Second ensemble servers: " + others + "\n")
                 + (policy == null ? "" : policy.status().line())
                 + (secret == null ? "" : secret.lines())
                 + new PeerFacts(

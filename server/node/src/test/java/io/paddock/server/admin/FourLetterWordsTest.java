@@ -400,6 +400,16 @@ class FourLetterWordsTest {
     }
 
     @Test
+    void peerReportsASecondEnsemble() throws Exception {
+        FourLetterWords words = member(1);
+        assertThat(StatusParser.peer(words.answer(Word.PEER, 0)).hearsSecondEnsemble())
+                .isFalse();
+        metrics.optionalGauge(Metric.SECOND_ENSEMBLE_SERVERS, () -> 2L, count -> count);
+        assertThat(StatusParser.peer(words.answer(Word.PEER, 0)).hearsSecondEnsemble())
+                .isTrue();
+    }
+
+    @Test
     void aWordIsKnownByItsFourBytesInLowerCase() {
         assertThat(Word.of(0x72756f6b)).isEqualTo(Word.RUOK);
         assertThat(Word.of(0x52554f4b)).isNull();

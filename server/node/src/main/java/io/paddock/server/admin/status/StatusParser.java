@@ -95,6 +95,7 @@ public final class StatusParser {
                 membership(text),
                 view(text),
                 history(text),
+                number("Second ensemble servers: ", text) > 0,
                 number("Observer lag: ", text),
                 find("Command path: ((?:/[\\w./~-]*+)?)", text),
                 PolicyStatus.parse(text),

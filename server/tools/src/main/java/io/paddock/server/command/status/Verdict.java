@@ -1,7 +1,5 @@
 package io.paddock.server.command.status;
 
-import io.paddock.common.Zxid;
-import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.Space;
 import io.paddock.server.admin.status.Space.Resource;
 import io.paddock.server.command.terminal.Exit;
@@ -39,26 +37,17 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         List<Member> members = rows.stream().map(ServerRow::member).toList();
         MemberComparison.duplicateIds(members)
                 .forEach(problem -> problems.add(problem + " " + MemberComparison.DUPLICATE_ID_REMEDY));
-        problems.addAll(MemberComparison.disagreements(members));
+
         rows.forEach(row -> addProblems(row, subject(row.member(), members), ensemble, problems));
         problems.addAll(
                 PolicyComparison.problems(rows.stream().map(ServerRow::member).toList()));
         problems.addAll(new SecretComparison(members).problems());
         List<ServerRow> active = select(rows, row -> row.role().isActive());
         List<ServerRow> leaders = select(rows, row -> row.role() == Role.LEADER || row.role() == Role.STANDALONE);
-        long recovered = rows.stream()
-                .mapToLong(row -> row.member().peer().recoveredEpoch())
-                .max()
-                .orElse(0);
-        List<ServerRow> second =
-                select(rows, row -> servesHistoryBefore(recovered, row.member().report()));
-        if (!second.isEmpty()) {
-            return new Verdict(
-                    Exit.CRITICAL,
-                    null,
-                    "A second ensemble serves the data from before the recovery in epoch " + recovered + ": "
-                            + names(second) + ". Stop these servers, and run paddock recover --join on each.",
-                    problems);
+        Recoveries recoveries = new Recoveries(members);
+        String conflict = recoveries.conflict();
+        if (conflict != null) {
+            return new Verdict(Exit.CRITICAL, null, conflict, problems);
         } else if (active.isEmpty()) {
             return new Verdict(Exit.CRITICAL, null, outage(rows, ensemble), problems);
         } else if (leaders.size() > 1) {
@@ -69,6 +58,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
                             + ". Check --server, and their server.N lines.",
                     problems);
         }
+        // Only now, because the advice to restart servers is not safe while two ensembles exist.
+        problems.addAll(MemberComparison.disagreements(members));
         Margin margin = margin(rows, ensemble, problems);
         Space full = active.stream()
                 .map(ServerRow::usage)
@@ -88,11 +79,7 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
             problems.add(0, "Every serving server is drained, so clients cannot connect.");
         }
         Exit exit = full != null || refusesAll ? Exit.CRITICAL : problems.isEmpty() ? Exit.OK : Exit.WARNING;
-        return new Verdict(exit, margin.tolerated(), margin.summary(), problems);
-    }
-
-    private static boolean servesHistoryBefore(long epoch, ServerStatus server) {
-        return server.hasLeader() && server.zxid() >= 0 && Zxid.epoch(server.zxid()) < epoch;
+        return new Verdict(exit, margin.tolerated(), margin.summary() + recoveries.nextStep(ensemble), problems);
     }
 
     String state() {

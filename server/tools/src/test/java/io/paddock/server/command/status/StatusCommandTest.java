@@ -147,6 +147,61 @@ class StatusCommandTest {
                 .doesNotContain("TLS");
     }
 
+    @Test
+    void anAbandonedRecoveryWithAHigherEpochDoesNotCondemnTheServingEnsemble() throws Exception {
+        first.plays("leader", 12, member(1, 3) + history(12, 10));
+        second.plays("follower", 12, member(2, 3)); // Like ZooKeeper, it reports no recovery.
+        third.responds("srvr", NOT_SERVING + "It is electing\n");
+        third.responds("peer", member(3, 3) + history(21, 20));
+
+        assertThat(status(first)).contains("DEGRADED: 2 of 3").doesNotContain("second ensemble");
+    }
+
+    @Test
+    void theOperatorChoosesBetweenTwoServingRecoveries() throws Exception {
+        first.plays("leader", 12, member(1, 3) + history(12, 10));
+        second.plays("follower", 12, member(2, 3) + history(12, 10));
+        for (int epoch : List.of(5, 20)) {
+            third.plays("leader", epoch + 2, member(3, 3) + history(epoch + 2, epoch));
+            assertThat(status(first))
+                    .contains("CRITICAL: A second ensemble", "Choose the side")
+                    .doesNotContain("Stop these");
+        }
+    }
+
+    @Test
+    void oldDataMustYieldOnlyToARecoveryThatIsServing() throws Exception {
+        third.plays("leader", 12, member(3, 3) + history(12, 10));
+        assertThat(status(first))
+                .contains("CRITICAL: A second ensemble", "epoch 10: server 1 and server 2. Stop these");
+
+        third.responds("srvr", NOT_SERVING + "It is electing\n");
+        assertThat(status(first))
+                .contains("CRITICAL", "Decide which data to keep")
+                .doesNotContain("Stop these");
+    }
+
+    @Test
+    void aSecondEnsembleThatOnlyTheLeaderHearsIsCritical() throws Exception {
+        first.responds("peer", member(1, 3) + "Second ensemble servers: 2\n");
+
+        assertThat(status(second)).contains("CRITICAL: A second ensemble", "according to server 1");
+    }
+
+    @Test
+    void aRecoveryWithOneVoterPointsToItsLastStep() throws Exception {
+        first.plays("leader", 12, member(1, 1) + history(12, 10));
+        second.plays("observer", 12, member(2, 1) + history(12, 10));
+        third.plays("observer", 12, member(3, 1) + history(12, 10));
+
+        assertThat(status(first)).contains("HEALTHY", "Return to the usual voters");
+    }
+
+    private static String history(long epoch, long recoveredEpoch) {
+        return "Current epoch: " + epoch + "\nLast logged zxid: 0x" + Long.toHexString(epoch << 32)
+                + "\nHighest epoch: " + epoch + "\nRecovered epoch: " + recoveredEpoch + "\n";
+    }
+
     /** The servers after the voters are observers. */
     private String member(int id, int voters) {
         StringBuilder text = new StringBuilder("Id: " + id + "\n");

@@ -1,0 +1,106 @@
+package io.paddock.server.command.status;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.remote.Member;
+import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.RecoveryId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the recoveries that the servers report. An abandoned attempt can have the highest epoch, so this class advises giving up data only in
+ * favour of a recovery that was made to replace it, and is serving. Otherwise the operator must choose.
+ */
+record Recoveries(List<Member> members) {
+
+    private static final String RUNBOOK = "docs/runbooks/no-quorum.md";
+
+    /** Returns the summary if clients can write to data that a recovery contradicts; otherwise null. */
+    String conflict() {
+        List<RecoveryId> served =
+                serving(member -> true).stream().map(this::servedBy).toList();
+        RecoveryId newest =
+                served.stream().max(Comparator.comparingLong(RecoveryId::epoch)).orElse(null);
+        if (newest == null) {
+            return null;
+        }
+        List<Member> first = serving(member -> servedBy(member).isSame(newest));
+        List<Member> second = serving(member -> !first.contains(member));
+        if (second.isEmpty()) {
+            List<Member> witnesses = serving(member -> member.peer().hearsSecondEnsemble());
+            return witnesses.isEmpty()
+                    ? idleRecovery(first, newest)
+                    : "A second ensemble has just been serving, according to " + names(witnesses)
+                            + ". The log there names its servers. Follow " + RUNBOOK + ".";
+        } else if (second.stream().map(this::servedBy).allMatch(newest::follows)) {
+            return "A second ensemble serves the data from before the recovery in epoch " + newest.epoch() + ": "
+                    + names(second)
+                    + ". Stop these servers, and run paddock recover --join on each. That sets their newer writes aside.";
+        }
+        return "A second ensemble serves the data of another recovery: " + names(first) + " on one side, "
+                + names(second)
+                + " on the other. Both may have acknowledged writes. Choose the side to keep, and follow " + RUNBOOK
+                + ".";
+    }
+
+    /** Returns a sentence that follows the summary while a recovery's single voter remains; otherwise an empty string. */
+    String nextStep(Ensemble ensemble) {
+        boolean isUnfinished = ensemble != null
+                && ensemble.voters().size() == 1
+                && ensemble.peers().size() > 1
+                && !serving(member -> servedBy(member).exists()).isEmpty();
+        return isUnfinished ? " To finish the recovery, see \"Return to the usual voters\" in " + RUNBOOK + "." : "";
+    }
+
+    /** A recovery that is not serving may be abandoned, or may only lack its quorum. */
+    private String idleRecovery(List<Member> serving, RecoveryId served) {
+        // Servers that report no recovery may have its data all the same.
+        long epoch = serving.stream().allMatch(member -> member.peer().history() == null)
+                ? Zxid.epoch(serving.get(0).report().zxid())
+                : 0;
+        List<Member> recovered = members.stream()
+                .filter(member -> !serving.contains(member)
+                        && knownTo(member).follows(served)
+                        && knownTo(member).epoch() > epoch)
+                .toList();
+        return recovered.isEmpty()
+                ? null
+                : "The data on " + names(serving) + " is in use, but predates a recovery known to " + names(recovered)
+                        + ". Decide which data to keep before you restart any server, and follow " + RUNBOOK + ".";
+    }
+
+    /** ZooKeeper and release 1.0.0 report no recovery, so the epoch of their zxid places them. */
+    private RecoveryId servedBy(Member server) {
+        if (server.peer().history() != null) {
+            return server.peer().history().recovery();
+        }
+        return serving(other -> other.peer().history() != null).stream()
+                .map(other -> other.peer().history().recovery())
+                .filter(recovery ->
+                        recovery.epoch() <= Zxid.epoch(server.report().zxid()))
+                .max(Comparator.comparingLong(RecoveryId::epoch))
+                .orElse(RecoveryId.NONE);
+    }
+
+    /** Includes a recovery whose data the server has not received. */
+    private static RecoveryId knownTo(Member member) {
+        HistoryReport history = member.peer().history();
+        return history == null
+                ? RecoveryId.NONE
+                : new RecoveryId(member.peer().recoveredEpoch(), history.recoveryStamp());
+    }
+
+    private List<Member> serving(Predicate<Member> condition) {
+        return members.stream()
+                .filter(member -> member.report().hasLeader())
+                .filter(condition)
+                .toList();
+    }
+
+    private static String names(List<Member> servers) {
+        return servers.stream().map(Member::name).collect(Collectors.joining(" and "));
+    }
+}
