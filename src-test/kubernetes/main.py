@@ -15,6 +15,7 @@ import manual
 import namespace
 import scenarios_data
 import scenarios_image
+import scenarios_recovery
 import scenarios_rollouts
 import test_rendering
 from images import Images
@@ -30,6 +31,8 @@ SCENARIOS = {
         scenarios_rollouts.upgrade,
         scenarios_data.backup,
         scenarios_rollouts.sasl,
+        scenarios_recovery.recovery,
+        scenarios_recovery.entrypoint,
         scenarios_data.volumes,
         scenarios_data.bitnami,
         scenarios_rollouts.install,

@@ -55,7 +55,7 @@ def backup(ns):
 
 
 def volumes(ns):
-    """Larger volumes, one lost volume, and two lost volumes."""
+    """Larger volumes, and one lost volume."""
     ensemble = Ensemble(ns).install()
     client, prometheus = ensemble.client(), Prometheus(ns)
     before = ensemble.identities()
@@ -75,16 +75,6 @@ def volumes(ns):
     require(new["volumeName"] != old["volumeName"] and new["resources"]["requests"]["storage"] == "20Gi", f"the new claim is {new}")
     client.stop()
     prometheus.require_no_critical_alert()
-
-    ns.sh("kubectl delete pvc data-paddock-1 data-paddock-2 --wait=false; kubectl delete pod paddock-1 paddock-2")
-    for pod in ("paddock-1", "paddock-2"):
-        eventually(f"{pod} to wait for data", lambda: "has no data" in ns.server_log(pod))
-    # This also shows that the other scenarios would have seen an alert.
-    eventually("the alert PaddockNoQuorum", lambda: "PaddockNoQuorum" in prometheus.fired("critical"))
-    require(not any(ensemble.page(pod, "/readyz") for pod in before), "a server is ready although two volumes are lost")
-    ns.follow("Replace a lost volume", 1)
-    ensemble.await_leader()
-    client.verify()
     ensemble.require_clean_exits(stops=1)
 
 

@@ -179,7 +179,7 @@ class RenderingTest(unittest.TestCase):
         self.assertIn(EVERYTHING["extraEnv"][0], spec["containers"][0]["env"])
         self.assertIn(EVERYTHING["extraVolumeMounts"][0], spec["containers"][0]["volumeMounts"])
         secrets = [volume["secret"]["secretName"] for volume in spec["volumes"] if "secret" in volume]
-        self.assertEqual(secrets, ["123", "456", "paddock-access-policy", "jaas"])
+        self.assertEqual(secrets, ["123", "456", "789", "paddock-access-policy", "jaas"])
         self.assertEqual(spec["initContainers"][1:], EVERYTHING["initContainers"])
         self.assertEqual(spec["serviceAccountName"], objects["ServiceAccount/paddock"]["metadata"]["name"])
         self.assertEqual(spec["containers"][0]["imagePullPolicy"], "Never")
@@ -190,6 +190,18 @@ class RenderingTest(unittest.TestCase):
         self.assertEqual((service["spec"]["type"], service["spec"]["loadBalancerSourceRanges"]), ("LoadBalancer", ["192.0.2.0/24"]))
         for item in (*objects.values(), template, objects["Job/paddock-restore-0"]["spec"]["template"]):
             self.assertTrue(selects({"owner": "yes"}, item["metadata"]), item["metadata"])
+
+    def test_recovery_job_has_the_configuration_and_the_volumes_of_its_server(self):
+        values = {**EVERYTHING, "replicas": 5, "stopped": True, "recovery": {"pod": 4, "step": "apply", "args": ["--epoch", 2000000]}}
+        objects = render(values)
+        job, server = (objects[name]["spec"]["template"]["spec"] for name in ("Job/paddock-recovery", "StatefulSet/paddock"))
+        self.assertEqual(" ".join(job["containers"][0]["args"]), "paddock recover --voters 1,2,3,4,5 --apply --epoch 2000000")
+        for field in ("env", "volumeMounts", "resources"):
+            self.assertEqual(job["containers"][0][field], server["containers"][0][field])
+        claims = [volume["persistentVolumeClaim"]["claimName"] for volume in job["volumes"] if volume not in server["volumes"]]
+        self.assertEqual((job["hostname"], claims), ("paddock-4", ["data-paddock-4", "data-log-paddock-4"]))
+        with self.assertRaisesRegex(Refused, "must not become part of a release"):
+            helm("template", "paddock", CHART, "--is-upgrade", values={"stopped": True, "recovery": {"pod": 0}})
 
     def test_network_policy_opens_each_port_only_to_its_users(self):
         def sources(values):
@@ -267,6 +279,11 @@ class RenderingTest(unittest.TestCase):
             ({"backup": {"claimName": "backups", "pod": 3}}, "ordinals 0 to 2"),
             ({"backup": {"schedule": "daily"}}, "schedule"),
             ({"restore": {"pod": 0}}, "needs backup.claimName"),
+            ({"recovery": {"pod": 0}}, "needs stopped servers"),
+            ({"recovery": {"pod": 3}, "stopped": True}, "ordinals 0 to 2"),
+            ({"recovery": {"pod": 0}, "stopped": True, "replicas": 1}, "restore a backup"),
+            ({"recovery": {"pod": 0}, "stopped": True, "replicas": 4, "voters": 3}, "voters=null"),
+            ({"recovery": {"step": "aply"}}, "step"),
             ({"voters": 4}, "replicas is only 3"),
             ({"storage": {"existingClaim": "data"}}, "needs replicas=1"),
             ({"storage": {"subPath": "../a"}}, "subPath"),

@@ -134,6 +134,15 @@ restore:
   # Options of "zkBackup.sh restore", such as [--time, "2026-12-21T14:30:00Z"].
   args: []
 
+# Only for "helm template --show-only templates/recovery.yaml".
+recovery:
+  # The ordinal of the pod whose volume has survived.
+  pod: null
+  # inspect, preview or apply. Only apply changes the data.
+  step: preview
+  # Further options of "paddock inspect" or "paddock recover", such as [--epoch, 20000].
+  args: []
+
 # "preferred" spreads the servers over nodes where possible. "required" leaves a pod pending instead of sharing a node.
 antiAffinity: preferred
 antiAffinityTopologyKey: kubernetes.io/hostname

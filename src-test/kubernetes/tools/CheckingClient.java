@@ -123,7 +123,7 @@ public final class CheckingClient {
     }
 
     /** Repeats a request after a lost connection, and while the tree is full (APIError). An expired session ends the client. */
-    private static <T> T retry(Callable<T> request) throws Exception {
+    static <T> T retry(Callable<T> request) throws Exception {
         long start = System.nanoTime();
         while (true) {
             try {

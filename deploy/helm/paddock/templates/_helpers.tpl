@@ -177,3 +177,52 @@ httpGet: {path: {{ .path }}, port: metrics}
 - {name: tls, mountPath: /tls, readOnly: true}
 {{- end }}
 {{- end }}
+
+{{/* The mounts of a server, and of the job that recovers it. */}}
+{{- define "paddock.serverMounts" -}}
+{{ include "paddock.dataMounts" (dict "root" . "readOnly" false) }}
+- {name: conf, mountPath: /conf}
+{{ include "paddock.volumeMounts" . }}
+{{- if (.Values.sasl).secretName }}
+- {name: sasl, mountPath: /sasl, readOnly: true}
+{{- end }}
+{{- if (.Values.sessionSecret).secretName }}
+- {name: session-secret, mountPath: /session, readOnly: true}
+{{- end }}
+{{- if .Values.accessPolicy }}
+# With a subPath, the file would never be updated.
+- {name: access-policy, mountPath: /access, readOnly: true}
+{{- end }}
+{{- with .Values.extraVolumeMounts }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{/* The volumes of those mounts, except for the data. */}}
+{{- define "paddock.serverVolumes" -}}
+- {name: conf, emptyDir: {}}
+{{ include "paddock.volumes" . }}
+{{- with (.Values.sasl).secretName }}
+- name: sasl
+  secret:
+    secretName: {{ quote . }}
+    defaultMode: 288 # 0440
+    items: [{key: jaas.conf, path: jaas.conf}]
+{{- end }}
+{{- with (.Values.sessionSecret).secretName }}
+- name: session-secret
+  secret:
+    secretName: {{ quote . }}
+    defaultMode: 288 # 0440
+    items: [{key: session.secret, path: session.secret}]
+{{- end }}
+{{- if .Values.accessPolicy }}
+- name: access-policy
+  secret:
+    secretName: {{ include "paddock.name" . }}-access-policy
+    defaultMode: 288 # 0440
+{{- end }}
+{{- with .Values.extraVolumes }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}

@@ -105,22 +105,7 @@ spec:
             preStop:
               exec: {command: [sleep, "5"]}
           volumeMounts:
-            {{- include "paddock.dataMounts" (dict "root" . "readOnly" false) | nindent 12 }}
-            - {name: conf, mountPath: /conf}
-            {{- include "paddock.volumeMounts" . | nindent 12 }}
-            {{- if (.Values.sasl).secretName }}
-            - {name: sasl, mountPath: /sasl, readOnly: true}
-            {{- end }}
-            {{- if (.Values.sessionSecret).secretName }}
-            - {name: session-secret, mountPath: /session, readOnly: true}
-            {{- end }}
-            {{- if .Values.accessPolicy }}
-            # With a subPath, the file would never be updated.
-            - {name: access-policy, mountPath: /access, readOnly: true}
-            {{- end }}
-            {{- with .Values.extraVolumeMounts }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+            {{- include "paddock.serverMounts" . | nindent 12 }}
       volumes:
         {{- range $volume, $claim := $volumes }}
         {{- if $claim.existingClaim }}
@@ -129,31 +114,7 @@ spec:
         - {name: {{ $volume }}, emptyDir: {}}
         {{- end }}
         {{- end }}
-        - {name: conf, emptyDir: {}}
-        {{- include "paddock.volumes" . | nindent 8 }}
-        {{- with (.Values.sasl).secretName }}
-        - name: sasl
-          secret:
-            secretName: {{ quote . }}
-            defaultMode: 288 # 0440
-            items: [{key: jaas.conf, path: jaas.conf}]
-        {{- end }}
-        {{- with (.Values.sessionSecret).secretName }}
-        - name: session-secret
-          secret:
-            secretName: {{ quote . }}
-            defaultMode: 288 # 0440
-            items: [{key: session.secret, path: session.secret}]
-        {{- end }}
-        {{- if .Values.accessPolicy }}
-        - name: access-policy
-          secret:
-            secretName: {{ $name }}-access-policy
-            defaultMode: 288 # 0440
-        {{- end }}
-        {{- with .Values.extraVolumes }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- include "paddock.serverVolumes" . | nindent 8 }}
   {{- with $claims }}
   volumeClaimTemplates:
     {{- range $volume, $claim := . }}

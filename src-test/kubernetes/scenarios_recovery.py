@@ -1,0 +1,160 @@
+"""A lost quorum under lock traffic, recovered by the manual's commands."""
+
+import re
+import secrets
+import shlex
+
+import manual
+from ensemble import JAVA, SMALL, Ensemble
+from namespace import eventually, require
+from prometheus import Prometheus
+
+HEADING = "Recover from quorum loss"
+LONG_SESSION_MS = 3_600_000
+
+
+class Locks:
+    """A LockClient in the pod or container that the command prefix enters."""
+
+    def __init__(self, ns, prefix, servers):
+        self._ns = ns
+        self._process = ns.start(f"exec {prefix} {JAVA} LockClient {servers}", "locks")
+
+    def ask(self, *words):
+        try:
+            print(*words, file=self._process.stdin, flush=True)
+        except BrokenPipeError:
+            pass  # Its output has the reason.
+        answer = self._process.stdout.readline()
+        self._ns.log(f"locks: {' '.join(words)}: {answer}")
+        require(answer.startswith("ok "), f"the lock client has {answer or 'ended'}")
+        return "{} writes under the lock, {} lost with the quorum".format(*answer.split()[1:])
+
+
+def recovery(ns):
+    """Two of three volumes are lost, and the chart's job recovers from the third."""
+    ensemble = Ensemble(ns).install(config={"maxSessionTimeout": LONG_SESSION_MS}, storage={"log": {"size": "1Gi"}})
+    pods = [f"paddock-{pod}" for pod in range(3)]
+    servers = [f"{pod}.paddock:2181" for pod in pods]
+    locks = Locks(ns, f"kubectl exec -i {ensemble.client_pod()} --", "paddock-client:2181")
+    locks.ask("hold")
+    # The job must also find the files that the servers' configuration names.
+    ns.write("session.secret", f"accept {secrets.token_hex(32)}\n")
+    ns.follow("Session secret")
+    locks.ask("verify", *servers)
+    prometheus = Prometheus(ns)
+
+    def step(command):
+        return manual.block(HEADING, 1) + command
+
+    ns.sh("kubectl delete pvc data-{,log-}paddock-{1,2} --wait=false; kubectl delete pod paddock-1 paddock-2 --now")
+    for pod in pods[1:]:
+        eventually(f"{pod} to wait for data", lambda: "has no data" in ns.server_log(pod))
+    # This also shows that the other scenarios would have seen an alert.
+    eventually("the alert PaddockNoQuorum", lambda: "PaddockNoQuorum" in prometheus.fired("critical"))
+    require(not any(ensemble.page(pod, "/readyz") for pod in pods), "a server is ready although two volumes are lost")
+    ns.refuses(step("recovery 0 apply"), "needs stopped servers")
+
+    ns.follow(HEADING, 0)
+    report = ns.sh(step("set +e\n" + manual.block(HEADING, 2)), check=False)
+    require("usable" in report and "empty" in report, f"the inspection does not show the survivor:\n{report}")
+    ns.refuses(step("recovery 1 apply"), "has no data")
+    require("Nothing was changed" in ns.sh(step(manual.block(HEADING, 3))), "there is no preview")
+    ns.sh(step(manual.block(HEADING, 4)))
+    ensemble.await_leader()
+    locks.ask("recovered")
+    locks.ask("verify", *servers)
+    eventually("three voters", lambda: "3 of 3 voters" in ns.sh("kubectl exec paddock-0 -- paddock status", check=False))
+
+    # The other two servers now form a quorum without the survivor's data.
+    ns.sh(manual.block("Replace a lost volume").replace("paddock-2", "paddock-0"))
+    ensemble.await_leader()
+    ns.note(locks.ask("verify", *servers))
+
+
+class Containers:
+    """Three servers of the image. They share the loopback interface of the client's container, which has no other network."""
+
+    ADDRESSES = [f"127.0.0.1:218{server}" for server in (1, 2, 3)]
+
+    def __init__(self, ns):
+        self._ns = ns
+        self.engine, self.client = ns.images.engine, f"{ns.name}-client"
+        ns.callback(ns.sh, f"{self.engine} rm -fv {self.client}", check=False, cleanup=True)
+        ns.callback(self.destroy, 1, 2, 3)
+        ns.sh(f"{self.engine} run -d --name {self.client} --network none --no-healthcheck {ns.images.tools}")
+
+    def configure(self, server, **changes):
+        variables = {
+            "ZOO_MY_ID": server,
+            "ZOO_SERVERS": " ".join(f"server.{n}=127.0.0.1:288{n}:388{n};218{n}" for n in (1, 2, 3)),
+            "ZOO_ADMINSERVER_ENABLED": "false",
+            "ZOO_CFG_EXTRA": f"maxSessionTimeout={LONG_SESSION_MS}",
+            "ZOO_PROBE_PORT": f"218{server}",
+            "SERVER_JVMFLAGS": " ".join(SMALL["jvmFlags"]),
+            **changes,
+        }
+        self._ns.write(f"{self._ns.name}-{server}.env", "".join(f"{key}={value}\n" for key, value in variables.items()))
+
+    def replace(self, server, **changes):
+        """Starts a new container on the server's volumes."""
+        self.configure(server, **changes)
+        name = f"{self._ns.name}-{server}"
+        self._ns.sh(f"{self.engine} stop -t 60 {name} && {self.engine} rm -v {name}", check=False)
+        self._ns.sh(
+            f"{self.engine} run -d --name {name} --network container:{self.client} --no-healthcheck --env-file {name}.env"
+            f" -v {name}-data:/data -v {name}-datalog:/datalog {self._ns.images.current}"
+        )
+
+    def destroy(self, *servers):
+        names = [f"{self._ns.name}-{server}" for server in servers]
+        volumes = [f"{name}-{volume}" for name in names for volume in ("data", "datalog")]
+        for command in (["kill", *names], ["rm", "-fv", *names], ["volume", "rm", *volumes]):
+            self._ns.sh(shlex.join([self.engine, *command]), check=False, cleanup=True)
+
+    def adapt(self, script, server):
+        """Puts this run's names into the manual's commands."""
+        script = script.replace("paddock paddock", f"{self._ns.images.current} paddock").replace("zk1", f"{self._ns.name}-{server}")
+        return script.replace("docker ", f"{self.engine} ").replace("--network zk", f"--network container:{self.client}")
+
+    def await_three_voters(self):
+        eventually("three voters", lambda: "3 of 3 voters" in self._ns.sh(self.adapt("docker exec zk1 paddock status", 1), check=False))
+
+
+def entrypoint(ns):
+    """Two of three containers are lost, twice. A temporary container recovers first with all voters, and then with one."""
+    block = manual.read("docs/deploy/containers.md")[HEADING, 0]
+    containers, servers = Containers(ns), Containers.ADDRESSES
+    for server in (1, 2, 3):
+        containers.replace(server)
+    locks = Locks(ns, f"{containers.engine} exec -i {containers.client}", ",".join(servers))
+    locks.ask("hold")
+    locks.ask("verify", *servers)
+
+    containers.destroy(2, 3)
+    ns.sh(containers.adapt(block, 1))
+    for server in (2, 3):
+        containers.replace(server)
+    locks.ask("recovered")
+    containers.await_three_voters()
+    locks.ask("hold")
+    locks.ask("verify", *servers)
+
+    containers.destroy(1, 3)
+    alone = containers.adapt(block, 2).replace("1,2,3", "2")
+    advice = re.search("ZOO_SERVERS=.*", ns.sh(alone, check=False))
+    require(advice, "the refusal does not name the variables")
+    variables = dict(word.split("=", 1) for word in shlex.split(advice[0]))
+    containers.configure(2, **variables)
+    ns.sh(alone[: alone.index(f"{containers.engine} start")])
+    containers.replace(2, **variables)
+    locks.ask("recovered")
+    for server in (1, 3):
+        containers.replace(server, **variables)
+    locks.ask("verify", *servers)
+    for server in (1, 3, 2):
+        containers.replace(server)
+    containers.await_three_voters()
+    locks.ask("verify", *servers)
+    containers.destroy(2)
+    ns.note(locks.ask("verify", servers[0], servers[2]))
