@@ -17,6 +17,9 @@ import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Parallel;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.files.ChangeFailure;
+import io.paddock.server.storage.files.DataReplacement;
+import io.paddock.server.storage.files.FileChanges;
 import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.QuorumRecovery;
@@ -26,6 +29,7 @@ import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -131,8 +135,13 @@ public final class RecoverCommand implements Subcommand {
                                 : "On each other server, run paddock recover --join."));
         if (apply) {
             terminal.flush();
-            recovery.apply(FileDisk.ownerOnly(), epoch, next, members -> local.write(members, epoch, terminal))
-                    .forEach(folder -> terminal.println("The previous data is in " + folder + "."));
+            FileChanges configuration = local.changes(next, epoch);
+            configuration.tryOut();
+            List<Path> folders = DataReplacement.run(
+                    local.directories(),
+                    epoch,
+                    disk -> recovery.apply(disk, epoch, next, members -> configuration.write()));
+            local.printPreviousFiles(next, epoch, folders, terminal);
         }
     }
 
@@ -261,11 +270,17 @@ public final class RecoverCommand implements Subcommand {
         }
         printMembers(next, terminal);
         if (apply) {
-            local.write(next, epoch, terminal);
-            if (!keepsData) {
-                data.setDataAside(FileDisk.ownerOnly(), next, local.id())
-                        .forEach(folder -> terminal.println("The previous data is in " + folder + "."));
+            local.changes(next, epoch).apply();
+            List<Path> folders;
+            try {
+                folders = keepsData ? List.of() : data.setDataAside(FileDisk.ownerOnly(), next, local.id());
+            } catch (IOException e) {
+                throw new ChangeFailure(
+                        "set the data aside",
+                        e,
+                        "The server has the new members, and no data was deleted. Correct the cause, and repeat the command before you start the server.");
             }
+            local.printPreviousFiles(next, epoch, folders, terminal);
         }
     }
 

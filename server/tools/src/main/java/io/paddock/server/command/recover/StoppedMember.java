@@ -138,11 +138,11 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         return changes;
     }
 
-    void write(Ensemble next, long epoch, Terminal terminal) throws IOException {
+    void printPreviousFiles(Ensemble next, long epoch, List<Path> folders, Terminal terminal) throws IOException {
         if (!next.equals(members())) {
-            changes(next, epoch).write();
             terminal.println("The previous configuration is in " + previousFile(epoch) + ".");
         }
+        folders.forEach(folder -> terminal.println("The previous data is in " + folder + "."));
     }
 
     private Path previousFile(long epoch) throws IOException {
