@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import com.sun.tools.attach.VirtualMachine;
 import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.NewNode;
@@ -38,12 +39,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.management.InstanceNotFoundException;
+import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanInfo;
+import javax.management.MBeanOperationInfo;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,6 +108,7 @@ class SecretsTest {
             for (long sid : ensemble.sids()) {
                 sendRequests(ensemble.server(sid), "/app" + sid);
                 askForReports(ensemble.server(sid), (int) sid - 1);
+                useConsoleAndJmx(ensemble.server(sid), (int) sid);
             }
             runTools(ensemble);
             for (long sid : ensemble.sids()) {
@@ -112,9 +124,10 @@ class SecretsTest {
         written.forEach((source, text) -> {
             List<String> secrets = new ArrayList<>(passwords);
             secrets.add(hash(SUPER_ID));
-            if (!source.matches("file .*(log|snapshot)\\.[0-9a-f]+.*")) {
+            // The console shows a znode's data and ACL to its owner.
+            if (!source.startsWith("console node") && !source.matches("file .*(log|snapshot)\\.[0-9a-f]+.*")) {
                 secrets.add(hash(BOB));
-                if (!source.startsWith("paddock history")) {
+                if (!source.matches("(paddock|console) history.*")) {
                     secrets.add(DATA);
                 }
             }
@@ -290,6 +303,101 @@ class SecretsTest {
         }
         assertThat(get("http://127.0.0.1:" + metricsPorts.get(index) + "/metrics", SUPER))
                 .isEqualTo(200);
+    }
+
+    /** Reads JMX while an authenticated client is connected, because each connection has an MBean. */
+    private void useConsoleAndJmx(ServerProcess server, int sid) throws Exception {
+        String api = "http://127.0.0.1:" + adminPorts.get(sid - 1) + "/console/api/";
+        HttpRequest live = HttpRequest.newBuilder(URI.create(api + "live"))
+                .header("x-paddock-console", "none")
+                .build();
+        try (RawClient client = RawClient.session(server.port());
+                Stream<String> events =
+                        http.send(live, HttpResponse.BodyHandlers.ofLines()).body()) {
+            plantSessionPassword(client.session().password());
+            client.call(Op.AUTH, Requests.auth("digest", "bob:sesame-bob".getBytes(UTF_8)));
+            String opened =
+                    events.filter(line -> line.startsWith("data: ")).findFirst().orElseThrow();
+            written.put("console events of " + sid, opened);
+            String token = opened.replaceFirst(".*\"token\":\"([^\"]+)\".*", "$1");
+            console(api, token, "export?path=/app" + sid, null);
+            assertThat(written.get("console export?path=/app" + sid)).contains("NO_AUTH");
+            assertThat(console(api, token, "login", "super:sesame-wrong")).isNotEqualTo(200);
+            assertThat(console(api, token, "login", "super:sesame-super")).isEqualTo(200);
+            // Text without a colon is a user name. As with whoAmI, its sender gets it back, but no report may show it.
+            console(api, token, "login?scheme=digest", "sesame-bare");
+            written.remove("console login?scheme=digest");
+            String id = "?id=0x" + Long.toHexString(client.session().id());
+            String path = "?path=/app" + sid;
+            for (String request : List.of(
+                    "server",
+                    "activity",
+                    "clients",
+                    "sessions",
+                    "subtrees",
+                    "children?path=/",
+                    "session" + id,
+                    "story" + id,
+                    "history" + path,
+                    "deletes" + path,
+                    "node" + path)) {
+                assertThat(console(api, token, request, null)).as(request).isEqualTo(200);
+            }
+            assertThat(written.get("console story" + id)).contains("digest:bob");
+            assertThat(written.get("console history" + path)).contains("bob:x");
+            readMBeans(server);
+        }
+    }
+
+    private int console(String api, String token, String target, String body) throws Exception {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(api + target)).header("x-paddock-console", token);
+        if (body != null) {
+            request.POST(HttpRequest.BodyPublishers.ofString(body));
+        }
+        HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        written.merge("console " + target, response.headers() + response.body(), String::concat);
+        return response.statusCode();
+    }
+
+    /** Leaves out the JVM's own MBeans, which show the system properties. As in ZooKeeper, those include keys of zoo.cfg, for plugins. */
+    @SuppressWarnings("BanJNDI") // The other side is a server that this test has started.
+    private void readMBeans(ServerProcess server) throws Exception {
+        VirtualMachine machine = VirtualMachine.attach(Long.toString(server.pid()));
+        try (JMXConnector connector =
+                JMXConnectorFactory.connect(new JMXServiceURL(machine.startLocalManagementAgent()))) {
+            MBeanServerConnection beans = connector.getMBeanServerConnection();
+            ObjectName ours = new ObjectName("org.apache.ZooKeeperService:*");
+            eventually(
+                    LIMIT,
+                    () -> assertThat(beans.queryNames(ours, null).toString()).contains("Connections"));
+            for (ObjectName name : beans.queryNames(ours, null)) {
+                try {
+                    written.merge("JMX of " + server.port(), describe(beans, name), String::concat);
+                } catch (InstanceNotFoundException closed) {
+                    assertThat(name.toString()).contains("Connections");
+                }
+            }
+            assertThat(written.get("JMX of " + server.port())).contains("SessionId", "TickTime");
+        } finally {
+            machine.detach();
+        }
+    }
+
+    private static String describe(MBeanServerConnection beans, ObjectName name) throws Exception {
+        List<Object> values = new ArrayList<>(List.of(name));
+        MBeanInfo info = beans.getMBeanInfo(name);
+        for (MBeanAttributeInfo attribute : info.getAttributes()) {
+            values.add(attribute.getName());
+            values.add(beans.getAttribute(name, attribute.getName()));
+        }
+        for (MBeanOperationInfo operation : info.getOperations()) {
+            if (operation.getSignature().length == 0
+                    && operation.getReturnType().equals(String.class.getName())) {
+                values.add(beans.invoke(name, operation.getName(), null, null));
+            }
+        }
+        return Arrays.deepToString(values.toArray()) + "\n";
     }
 
     private int get(String url, String authorization) throws Exception {
