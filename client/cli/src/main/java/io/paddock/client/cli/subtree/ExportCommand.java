@@ -26,6 +26,10 @@ public final class ExportCommand implements Command {
             .longOption("resume", null, "Resume an interrupted export")
             .longOption("overwrite", null, "Replace an existing file or partial export")
             .longOption("dry-run", null, "Only report the size")
+            .longOption(
+                    "legacy",
+                    null,
+                    "Omit sequence counters and data versions, so that release 1.0.0 can import the file")
             .examples("export /app app.jsonl", "export --dry-run / all.jsonl", "export --resume /app app.jsonl")
             .ours()
             .needs(2);
@@ -61,7 +65,8 @@ public final class ExportCommand implements Command {
         Path path = Path.of(in.word(1));
         try (ExportFile file = ExportFile.open(path, new ExportHeader(root), in.has("resume"), in.has("overwrite"))) {
             ExportRun run = new ExportRun(in.client(), in.output(), root, file.earlier(), expected(in, root));
-            run.walk(file::write);
+            boolean legacy = in.has("legacy");
+            run.walk(node -> file.write(legacy ? node.legacy() : node));
             file.complete();
             return run;
         } catch (InterruptedException e) {

@@ -79,12 +79,21 @@ record ExportedNode(
         this(path, data, acl, edition, ephemeral, null, false, 0);
     }
 
+    /** Drops the fields that release 1.0.0 refuses. */
+    ExportedNode legacy() {
+        return new ExportedNode(path, data, acl, edition, ephemeral);
+    }
+
     ExportedNode withNumbersOf(Stat stat) {
         return new ExportedNode(path, data, acl, edition, ephemeral, Numbers.of(stat), container, ttlMs);
     }
 
     /** True if the server hides a password of the list: what it shows is no list that could be set. */
     boolean isMasked() {
+        return isMasked(acl);
+    }
+
+    static boolean isMasked(List<Acl> acl) {
         return acl.stream()
                 .anyMatch(entry ->
                         "digest".equals(entry.id().scheme()) && entry.id().id().endsWith(":x"));

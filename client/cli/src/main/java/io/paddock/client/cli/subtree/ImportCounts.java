@@ -1,6 +1,8 @@
 package io.paddock.client.cli.subtree;
 
 import io.paddock.client.cli.output.Message;
+import java.util.ArrayList;
+import java.util.List;
 
 /** What came of the lines of an import: each znode counts once. Owned by the thread that imports. */
 final class ImportCounts {
@@ -14,6 +16,15 @@ final class ImportCounts {
     long failures;
     long numberWarnings;
     boolean lacksNumbers;
+    long raisedVersions;
+
+    /** The part of the budget that is spent, or reserved for steps in flight. */
+    long counterSteps;
+
+    // The causes of the failures.
+    boolean replaceable;
+    boolean denied;
+    boolean lacksParent;
 
     /** Changes that were on their way when the import ended too early, and are not known to have happened. */
     long unanswered;
@@ -23,6 +34,20 @@ final class ImportCounts {
     /** True if one more failure may have a line; a thousand lines help nobody. */
     boolean mayTell() {
         return ++told <= TOLD_MAX;
+    }
+
+    /** Returns a line for each kind of write that the summary does not count. */
+    List<String> numberNotes(boolean dry, long budget) {
+        List<String> notes = new ArrayList<>();
+        if (raisedVersions > 0) {
+            notes.add((dry ? "Would raise" : "Raised") + " the data version of " + raisedVersions
+                    + (raisedVersions == 1 ? " znode." : " znodes."));
+        }
+        if (counterSteps > 0) {
+            notes.add((dry ? "Would use " : "Used ") + counterSteps + " of " + budget
+                    + " steps to advance sequence counters. Each step creates and deletes a child.");
+        }
+        return notes;
     }
 
     Message summary(boolean dry) {

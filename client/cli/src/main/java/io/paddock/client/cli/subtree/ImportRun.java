@@ -21,7 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One import: compares the lines with what is there, and creates what is missing. It does so a batch at a time, first all reads
@@ -59,6 +59,9 @@ final class ImportRun {
     /** What is not created, and so what is below it cannot be; null for nothing. */
     private String leftOut;
 
+    /** After a refusal, a missing parent is probably its consequence. */
+    private boolean anyRefused;
+
     /** Null until the server has responded to the create of a TTL znode. */
     private Boolean ttlsEnabled;
 
@@ -66,17 +69,16 @@ final class ImportRun {
     private record Line(String path, ExportedNode wanted, CompletableFuture<Existing> existing) {}
 
     /** How a znode compares with its line, and the versions that were compared. */
-    private record Existing(boolean sameData, Numbers numbers, boolean sameAcl, int aclVersion) {}
+    private record Existing(boolean sameData, Numbers numbers, boolean sameAcl, boolean masked, int aclVersion) {}
 
     /** A change on its way. */
-    private record Write(
-            CompletableFuture<?> answer, long bytes, Runnable onDone, Consumer<RefusedException> onRefused) {}
+    private record Write(CompletableFuture<?> answer, long bytes, Runnable onDone) {}
 
-    ImportRun(Client client, Output output, String root, boolean overwrite, boolean dry) {
+    ImportRun(Client client, Output output, String root, boolean overwrite, boolean dry, long counterSteps) {
         this.client = client;
         this.window = new RequestWindow(client);
-        this.counters = new SequenceCounters(client, window);
-        this.numbers = new ImportedNumbers(client, window, counters, dry, this::warnOfNumbers);
+        this.counters = new SequenceCounters(client, window, counts, counterSteps, dry);
+        this.numbers = new ImportedNumbers(client, window, counters, counts, dry, this::warnOfNumbers);
         this.output = output;
         this.root = root;
         this.overwrite = overwrite;
@@ -135,24 +137,14 @@ final class ImportRun {
         }
     }
 
+    /** @param unfinished this znode and its ancestors may get more children; null at the end of the import */
     private void finish(String unfinished) throws InterruptedException {
         decide();
         settle(0);
-        numbers.raiseAll(unfinished);
-        for (SequenceCounters.Advance advance : counters.advanceAll()) {
-            writes.add(new Write(
-                    advance.result(),
-                    0,
-                    // A name far above the file's own counter is no sequence number. It may be a hash.
-                    () -> advance.result()
-                            .join()
-                            .filter(far -> counts.lacksNumbers)
-                            .ifPresent(this::warn),
-                    refusal -> warn("create -s below " + advance.parent()
-                            + " may fail, because its sequence counter cannot be advanced: "
-                            + ErrorTexts.text(refusal))));
-        }
-        settle(0);
+        Predicate<String> isFinished =
+                path -> unfinished == null || !(path.equals("/") || (unfinished + "/").startsWith(path + "/"));
+        numbers.raiseAll(isFinished);
+        counters.advanceAll(isFinished, this::warnOfNumbers, this::warn);
     }
 
     /** Whether the server has the znode for this path of the export. */
@@ -176,7 +168,7 @@ final class ImportRun {
             batchPaths.add(path);
             batchBytes += bytesOf(path, wanted);
             lines.add(new Line(path, wanted, readExisting(path, wanted)));
-            if (!dry && !wanted.path().equals("/")) {
+            if (!wanted.path().equals("/")) {
                 counters.note(path);
             }
         }
@@ -204,6 +196,7 @@ final class ImportRun {
                             same,
                             Numbers.of(stat),
                             acl.acl().equals(wanted.acl()),
+                            ExportedNode.isMasked(acl.acl()),
                             acl.stat().aversion()));
         });
     }
@@ -223,7 +216,7 @@ final class ImportRun {
             } catch (RefusedException.NoNode e) {
                 create(line);
             } catch (RefusedException e) {
-                fail(ErrorTexts.text(e));
+                fail(e);
             }
         }
     }
@@ -238,7 +231,7 @@ final class ImportRun {
         } else if (dry) {
             counts.created++;
             preview.onWrite(line.path, false);
-            numbers.onPlannedCreate(line.path);
+            counters.onPlannedCreate(line.path);
             note(line, Numbers.NEW, true, line.wanted.acl());
         } else {
             write(line, sendCreate(line), () -> counts.created++);
@@ -285,6 +278,9 @@ final class ImportRun {
         if (sameData && sameAcl) {
             counts.same++;
         } else if (!overwrite) {
+            // The server masks the hashes for a client without ADMIN, which could not replace the ACL either.
+            counts.denied |= !sameAcl && existing.masked;
+            counts.replaceable |= sameAcl || !(existing.masked || line.wanted.isMasked());
             fail(line.path + " already exists with " + (sameData ? "a different ACL" : "different data"));
         } else if (!sameAcl && line.wanted.isMasked()) {
             fail(line.path + " keeps its ACL and data: the exported ACL has a masked password hash."
@@ -312,8 +308,7 @@ final class ImportRun {
     }
 
     private void write(Line line, CompletableFuture<?> answer, Runnable onDone) throws InterruptedException {
-        Write write =
-                new Write(answer, bytesOf(line.path, line.wanted), onDone, refusal -> fail(ErrorTexts.text(refusal)));
+        Write write = new Write(answer, bytesOf(line.path, line.wanted), onDone);
         writes.add(write);
         writeBytes += write.bytes;
         settle(WRITES_MAX);
@@ -327,10 +322,17 @@ final class ImportRun {
                 client.blocking().await(write.answer);
                 write.onDone.run();
             } catch (RefusedException e) {
-                write.onRefused.accept(e);
+                fail(e);
             }
             writeBytes -= writes.remove().bytes;
         }
+    }
+
+    private void fail(RefusedException refusal) {
+        counts.denied |= refusal.is(ErrorCode.NO_AUTH);
+        counts.lacksParent |= refusal.is(ErrorCode.NO_NODE) && !anyRefused;
+        anyRefused = true;
+        fail(ErrorTexts.text(refusal));
     }
 
     private void fail(String why) {

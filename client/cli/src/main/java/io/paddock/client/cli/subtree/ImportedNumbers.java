@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Raises the sequence counters and data versions of imported znodes to those in the file, or predicts in a dry run where that will fail. A znode is
@@ -39,11 +40,18 @@ final class ImportedNumbers {
     /** Only a dry run uses {@code current} and {@code permissions}. */
     private record Note(Numbers wanted, Numbers current, int permissions) {}
 
-    private record Attempt(String subject, CompletableFuture<Optional<String>> problem) {}
+    /** A problem is empty if the number is high enough now. */
+    private record Attempt(
+            String path,
+            Note note,
+            CompletableFuture<Numbers> before,
+            CompletableFuture<Optional<String>> sequenceProblem,
+            CompletableFuture<Optional<String>> versionProblem) {}
 
     private final Client client;
     private final RequestWindow window;
     private final SequenceCounters counters;
+    private final ImportCounts counts;
     private final boolean dry;
     private final Consumer<String> warnings;
     private final Map<String, Note> notes = new LinkedHashMap<>();
@@ -53,10 +61,16 @@ final class ImportedNumbers {
     private List<AuthId> identities;
 
     ImportedNumbers(
-            Client client, RequestWindow window, SequenceCounters counters, boolean dry, Consumer<String> warnings) {
+            Client client,
+            RequestWindow window,
+            SequenceCounters counters,
+            ImportCounts counts,
+            boolean dry,
+            Consumer<String> warnings) {
         this.client = client;
         this.window = window;
         this.counters = counters;
+        this.counts = counts;
         this.dry = dry;
         this.warnings = warnings;
     }
@@ -79,80 +93,82 @@ final class ImportedNumbers {
 
     /** Notes the parent of the export's root, which may have been deleted and created again. */
     void noteParentOf(String root, int nextSequence) throws InterruptedException {
-        Optional<Stat> stat = orIfRefused(client.exists(parentOf(root)), Optional.empty());
+        Optional<Stat> stat = orIfRefused(client.exists(Step.parentOf(root)), Optional.empty());
         if (stat.isPresent()) {
-            note(parentOf(root), new Numbers(nextSequence, 0), Numbers.of(stat.get()), null);
+            note(Step.parentOf(root), new Numbers(nextSequence, 0), Numbers.of(stat.get()), null);
         }
-    }
-
-    /** A dry run would create this znode. */
-    void onPlannedCreate(String path) {
-        notes.computeIfPresent(
-                parentOf(path),
-                (parent, note) -> new Note(
-                        note.wanted,
-                        new Numbers(note.current.nextSequence() + 1, note.current.dataVersion()),
-                        note.permissions));
-    }
-
-    private static String parentOf(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 
     boolean isFull() {
         return notes.size() >= NOTES_MAX;
     }
 
-    /**
-     * Raises the noted numbers. The znodes must have been written.
-     *
-     * @param unfinished this znode and its ancestors may get more children, and stay noted; null at the end of the import
-     */
-    void raiseAll(String unfinished) throws InterruptedException {
+    /** Raises the numbers of the znodes that have all their children. The others stay noted. */
+    void raiseAll(Predicate<String> isFinished) throws InterruptedException {
         List<Attempt> attempts = new ArrayList<>();
-        for (String path : List.copyOf(notes.keySet())) {
-            if (unfinished != null && (path.equals("/") || (unfinished + "/").startsWith(path + "/"))) {
-                continue;
-            }
+        for (String path : notes.keySet().stream().filter(isFinished).toList()) {
             Note note = notes.remove(path);
-            CompletableFuture<Optional<Stat>> stat = dry ? completedFuture(Optional.empty()) : window.stat(path);
-            // The import has reported why a znode is missing, so that one counts as done.
-            CompletableFuture<Numbers> current =
-                    stat.thenApply(found -> found.map(Numbers::of).orElse(dry ? note.current : note.wanted));
+            CompletableFuture<Numbers> before = currentNumbers(path, note);
             attempts.add(new Attempt(
-                    "The sequence counter of " + path + " may stay below " + note.wanted.nextSequence(),
-                    current.thenCompose(now -> raiseSequence(path, note, now.nextSequence()))));
-            attempts.add(new Attempt(
-                    "The data version of " + path + " may stay below " + note.wanted.dataVersion(),
-                    current.thenCompose(now -> raiseVersion(path, note, now.dataVersion(), ATTEMPTS))));
+                    path,
+                    note,
+                    before,
+                    before.thenCompose(now -> raiseSequence(path, note, now.nextSequence())),
+                    before.thenCompose(now -> raiseVersion(path, note, now.dataVersion(), ATTEMPTS))));
         }
         for (Attempt attempt : attempts) {
-            Optional<String> problem;
-            try {
-                problem = client.blocking().await(attempt.problem);
-            } catch (RefusedException e) {
-                problem = Optional.of(ErrorTexts.text(e));
-            }
-            problem.ifPresent(why -> warnings.accept(attempt.subject + ", so numbers can repeat: " + why));
+            finishSequence(attempt);
+            finishVersion(attempt);
         }
     }
 
-    /** Where the server lacks the request or refuses it, ordinary writes close a small gap. */
+    private CompletableFuture<Numbers> currentNumbers(String path, Note note) {
+        if (dry) {
+            return completedFuture(new Numbers(
+                    note.current.nextSequence() + counters.plannedCreatesBelow(path), note.current.dataVersion()));
+        }
+        // The import has reported why a znode is missing, so that one counts as done.
+        return window.stat(path).thenApply(found -> found.map(Numbers::of).orElse(note.wanted));
+    }
+
+    /** Where the server lacks the request or refuses it, ordinary writes may close the gap. */
+    private void finishSequence(Attempt attempt) throws InterruptedException {
+        int wanted = attempt.note.wanted.nextSequence();
+        Optional<String> problem = await(attempt.sequenceProblem);
+        Optional<String> denial = denial(attempt.note, STEP_PERMISSIONS);
+        if (problem.isPresent() && denial.isPresent()) {
+            warnings.accept(SequenceCounters.tooLow(attempt.path, wanted, denial.get()));
+        } else if (problem.isPresent()) {
+            counters.onNotRaised(attempt.path, wanted, problem.get());
+        } else if (dry) {
+            counters.onPlannedRaise(attempt.path, wanted);
+        }
+    }
+
+    private void finishVersion(Attempt attempt) throws InterruptedException {
+        int wanted = attempt.note.wanted.dataVersion();
+        Optional<String> problem = await(attempt.versionProblem);
+        if (problem.isPresent()) {
+            warnings.accept("The data version of " + attempt.path + " may stay below " + wanted
+                    + ", so numbers can repeat: " + problem.get());
+        } else if (isAbove(wanted, attempt.before.join().dataVersion())) {
+            counts.raisedVersions++;
+        }
+    }
+
+    private Optional<String> await(CompletableFuture<Optional<String>> problem) throws InterruptedException {
+        try {
+            return client.blocking().await(problem);
+        } catch (RefusedException e) {
+            return Optional.of(ErrorTexts.text(e));
+        }
+    }
+
     private CompletableFuture<Optional<String>> raiseSequence(String path, Note note, int current) {
         int wanted = note.wanted.nextSequence();
-        if (!isAbove(wanted, current)) {
-            return completedFuture(Optional.empty());
-        }
-        boolean near = !isAbove(wanted - current, SequenceCounters.GAP_MAX);
-        if (near && dry) {
-            return completedFuture(denial(note, STEP_PERMISSIONS));
-        }
-        CompletableFuture<Optional<String>> raised = raise(path, note, wanted, 0, STEP_PERMISSIONS);
-        return !near
-                ? raised
-                : raised.handle((problem, failure) ->
-                                (failure == null ? problem.isPresent() : Retry.is(failure, ErrorCode.NO_AUTH)))
-                        .thenCompose(failed -> failed ? counters.advanceBy(path, wanted - current) : raised);
+        return isAbove(wanted, current)
+                ? raise(path, note, wanted, 0, STEP_PERMISSIONS)
+                : completedFuture(Optional.empty());
     }
 
     /** The leader refuses while another client's write to the znode is uncommitted. */

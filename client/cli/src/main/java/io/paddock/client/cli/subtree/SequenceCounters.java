@@ -2,12 +2,16 @@ package io.paddock.client.cli.subtree;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
+import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Steps;
 import io.paddock.common.Acl;
+import io.paddock.common.Stat;
 import io.paddock.common.protocol.RaiseVersions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,20 +22,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
- * Advances the sequence counters of imported parents past the numbers of their children. Otherwise a sequential create would repeat an imported
- * name and fail. It would fail for ever, because a failed create does not advance the counter.
+ * Advances sequence counters on any server: transactions create and delete a child, once per step. The whole import has one budget of steps.
  *
- * <p>This works on every server, and for files without counters: transactions create and delete a child, once per step. The
- * console's {@code sequence.js} has the same rules.
+ * <p>The budget goes first to counters that are below the number of an imported child. A sequential create that reaches such a name fails for ever,
+ * because a failed create does not advance the counter. The rest goes to the file's counters that the server did not raise. In both groups the
+ * smallest gaps come first, and a gap is closed completely or not at all. The console's {@code sequence.js} has the same rules.
  *
  * <p>Owned by the thread that imports.
  */
 final class SequenceCounters {
 
-    /** A counter stops once the gaps between the imported numbers add up to more, because each step is two writes. */
-    static final int GAP_MAX = 1_000_000;
+    /** Names count as sequential only until the gaps between their numbers add up to more. */
+    private static final int GAP_MAX = 1_000_000;
 
     private static final int DIGITS = 10;
 
@@ -41,79 +48,174 @@ final class SequenceCounters {
     private static final int PARENTS_MAX = 10_000;
     private static final int TRANSACTION_BYTES = 256 << 10;
 
-    private final Client client;
-    private final RequestWindow window;
-    private final String scratchName = "import-" + UUID.randomUUID().toString().substring(0, 8);
+    /** The counter of one znode. While steps are in flight, only their callbacks use {@link #value}. */
+    private static final class Counter {
+        final String path;
 
-    /** The numbers below each parent, by their multiple of {@link #GAP_MAX}. A counter advances past a whole range, or not into it. */
-    private final Map<String, SortedMap<Integer, IntSummaryStatistics>> parents = new LinkedHashMap<>();
+        /** The numbers of the children, by their multiple of {@link #GAP_MAX}. A counter advances past a whole range, or not into it. */
+        final SortedMap<Integer, IntSummaryStatistics> ranges = new TreeMap<>();
 
-    /** The result is a warning if the counter stays below a number. */
-    record Advance(String parent, CompletableFuture<Optional<String>> result) {}
+        long value;
+        long pastNames;
 
-    SequenceCounters(Client client, RequestWindow window) {
-        this.client = client;
-        this.window = window;
+        /** The file's counter and why the server did not raise it; 0 and null if no steps are needed for it. */
+        long wanted;
+
+        String whyNotRaised;
+
+        /** Why the server refused a step, or null. */
+        String refusal;
+
+        // What a dry run would have done.
+        int plannedCreates;
+        long plannedRaise;
+
+        Counter(String path) {
+            this.path = path;
+        }
     }
 
-    /** Takes note of an imported znode, if its name ends with a sequence number. */
+    private record Advance(Counter counter, long target, CompletableFuture<Void> done) {}
+
+    private final Client client;
+    private final RequestWindow window;
+    private final ImportCounts counts;
+    private final long budget;
+    private final boolean dry;
+    private final String scratchName = "import-" + UUID.randomUUID().toString().substring(0, 8);
+    private final Map<String, Counter> counters = new LinkedHashMap<>();
+
+    SequenceCounters(Client client, RequestWindow window, ImportCounts counts, long budget, boolean dry) {
+        this.client = client;
+        this.window = window;
+        this.counts = counts;
+        this.budget = budget;
+        this.dry = dry;
+    }
+
+    /** Notes an imported znode. Every parent gets an entry, so that {@link #isFull} is the same in a dry run. */
     void note(String path) {
+        Counter parent = counterOf(Step.parentOf(path));
         String digits = path.substring(Math.max(0, path.length() - DIGITS));
         if (digits.chars().allMatch(c -> c >= '0' && c <= '9') && Long.parseLong(digits) < Integer.MAX_VALUE) {
             int number = Integer.parseInt(digits);
-            parents.computeIfAbsent(path.substring(0, Math.max(1, path.lastIndexOf('/'))), parent -> new TreeMap<>())
+            parent.ranges
                     .computeIfAbsent(number / GAP_MAX, range -> new IntSummaryStatistics())
                     .accept(number);
         }
     }
 
+    void onNotRaised(String path, int wanted, String why) {
+        Counter counter = counterOf(path);
+        counter.wanted = Integer.toUnsignedLong(wanted);
+        counter.whyNotRaised = why;
+    }
+
+    /** A dry run would create this znode. */
+    void onPlannedCreate(String path) {
+        counterOf(Step.parentOf(path)).plannedCreates++;
+    }
+
+    /** A dry run expects the server to raise this counter. */
+    void onPlannedRaise(String path, int wanted) {
+        counterOf(path).plannedRaise = wanted;
+    }
+
+    int plannedCreatesBelow(String path) {
+        return counterOf(path).plannedCreates;
+    }
+
+    private Counter counterOf(String path) {
+        return counters.computeIfAbsent(path, Counter::new);
+    }
+
     /** Whether the notes take so much memory that {@link #advanceAll} is due. */
     boolean isFull() {
-        return parents.size() >= PARENTS_MAX;
+        return counters.size() >= PARENTS_MAX;
     }
 
-    /** Starts to advance the counters, and forgets the notes. The noted znodes must have been written. */
-    List<Advance> advanceAll() {
-        List<Advance> advances = new ArrayList<>();
-        parents.forEach((parent, ranges) -> advances.add(new Advance(parent, advance(parent, ranges))));
-        parents.clear();
-        return advances;
+    /**
+     * Advances the counters of the znodes that have all their children, and forgets them. A dry run only counts the steps.
+     *
+     * @param nameWarnings receives the warnings about names that only may be sequential
+     */
+    void advanceAll(Predicate<String> isFinished, Consumer<String> warnings, Consumer<String> nameWarnings)
+            throws InterruptedException {
+        List<Counter> due = readFinished(isFinished);
+        due.forEach(counter -> findLastName(counter, nameWarnings));
+        advance(due, counter -> counter.pastNames);
+        advance(due, counter -> counter.wanted);
+        for (Counter counter : due) {
+            if (counter.value < counter.wanted) {
+                String why = counter.refusal != null
+                        ? counter.refusal
+                        : counter.whyNotRaised + overBudget(counter, counter.wanted);
+                warnings.accept(tooLow(counter.path, (int) counter.wanted, why));
+            } else if (counter.value < counter.pastNames) {
+                String problem = "create -s below " + counter.path
+                        + " may fail, because its sequence counter cannot be advanced";
+                if (counter.refusal != null) {
+                    nameWarnings.accept(problem + ": " + counter.refusal);
+                } else {
+                    warnings.accept(problem + overBudget(counter, counter.pastNames));
+                }
+            }
+        }
     }
 
-    private CompletableFuture<Optional<String>> advance(
-            String parent, SortedMap<Integer, IntSummaryStatistics> ranges) {
-        Steps<Optional<String>> result = new Steps<>(client);
-        result.after(window.stat(parent), stat -> {
-            if (stat.isEmpty()) {
-                result.complete(Optional.empty()); // The import has reported why the parent is missing.
+    static String tooLow(String path, int wanted, String why) {
+        return "The sequence counter of " + path + " may stay below " + wanted + ", so numbers can repeat: " + why;
+    }
+
+    private String overBudget(Counter counter, long target) {
+        return ". It needs " + (target - counter.value) + " steps, and " + (budget - counts.counterSteps)
+                + " are left; --counter-steps allows more.";
+    }
+
+    /** Removes the finished counters, and returns those that may need steps, with their values. */
+    private List<Counter> readFinished(Predicate<String> isFinished) throws InterruptedException {
+        Map<Counter, CompletableFuture<Optional<Stat>>> stats = new LinkedHashMap<>();
+        for (Counter counter : counters.values()) {
+            if (isFinished.test(counter.path) && (counter.wanted > 0 || !counter.ranges.isEmpty())) {
+                stats.put(counter, window.stat(counter.path));
+            }
+        }
+        counters.keySet().removeIf(isFinished);
+        List<Counter> due = new ArrayList<>();
+        for (Counter counter : stats.keySet()) {
+            try {
+                Optional<Stat> stat = client.blocking().await(stats.get(counter));
+                if (stat.isEmpty() && !dry) {
+                    continue; // The import has reported why the znode is missing.
+                }
+                long stored = Integer.toUnsignedLong(
+                        stat.map(RaiseVersions::nextSequenceOf).orElse(0));
+                counter.value = Math.max(stored + counter.plannedCreates, counter.plannedRaise);
+            } catch (RefusedException e) {
+                counter.refusal = ErrorTexts.text(e);
+            }
+            due.add(counter);
+        }
+        return due;
+    }
+
+    private void findLastName(Counter counter, Consumer<String> warnings) {
+        counter.pastNames = counter.value;
+        long names = 0;
+        for (IntSummaryStatistics range : counter.ranges.values()) {
+            if (counter.refusal == null && range.getMin() - counter.value - names > GAP_MAX) {
+                // A name far above the file's own counter is no sequence number. It may be a hash.
+                if (range.getMin() < TIMES_MIN && counts.lacksNumbers) {
+                    warnings.accept(tooFar(counter.path, counter.pastNames, range.getMin()));
+                }
                 return;
             }
-            long counter = RaiseVersions.nextSequenceOf(stat.get());
-            long target = counter;
-            long names = 0;
-            Optional<String> warning = Optional.empty();
-            for (IntSummaryStatistics range : ranges.values()) {
-                if (range.getMin() - counter - names > GAP_MAX) {
-                    warning =
-                            range.getMin() < TIMES_MIN ? Optional.of(warning(parent, target, range.getMin())) : warning;
-                    break;
-                }
-                target = Math.max(target, range.getMax() + 1L);
-                names += range.getCount();
-            }
-            step(parent, target - counter, warning, result);
-        });
-        return result;
+            counter.pastNames = Math.max(counter.pastNames, range.getMax() + 1L);
+            names += range.getCount();
+        }
     }
 
-    /** Advances one counter by this many steps. */
-    CompletableFuture<Optional<String>> advanceBy(String parent, int steps) {
-        Steps<Optional<String>> result = new Steps<>(client);
-        step(parent, steps, Optional.empty(), result);
-        return result;
-    }
-
-    private static String warning(String parent, long counter, int number) {
+    private static String tooFar(String parent, long counter, int number) {
         return String.format(
                 Locale.ROOT,
                 "The sequence counter of %s is %d, too far below the imported number %010d to advance it. create -s gives"
@@ -124,18 +226,58 @@ final class SequenceCounters {
                 number);
     }
 
-    private void step(String parent, long stepsLeft, Optional<String> warning, Steps<Optional<String>> result) {
-        if (stepsLeft == 0) {
-            result.complete(warning);
+    private void advance(List<Counter> due, ToLongFunction<Counter> targetOf) throws InterruptedException {
+        List<Counter> tooLow = due.stream()
+                .filter(counter -> counter.refusal == null && counter.value < targetOf.applyAsLong(counter))
+                .sorted(Comparator.comparingLong(counter -> targetOf.applyAsLong(counter) - counter.value))
+                .toList();
+        List<Advance> inFlight = new ArrayList<>();
+        for (Counter counter : tooLow) {
+            long target = targetOf.applyAsLong(counter);
+            long steps = target - counter.value;
+            if (steps > budget - counts.counterSteps) {
+                await(inFlight); // Refused steps return to the budget.
+                if (steps > budget - counts.counterSteps) {
+                    return;
+                }
+            }
+            counts.counterSteps += steps;
+            if (dry) {
+                counter.value = target;
+            } else {
+                Steps<Void> done = new Steps<>(client);
+                inFlight.add(new Advance(counter, target, done));
+                step(counter, target, done);
+            }
+        }
+        await(inFlight);
+    }
+
+    private void await(List<Advance> inFlight) throws InterruptedException {
+        for (Advance advance : inFlight) {
+            try {
+                client.blocking().await(advance.done);
+            } catch (RefusedException e) {
+                advance.counter.refusal = ErrorTexts.text(e);
+                counts.counterSteps -= advance.target - advance.counter.value;
+            }
+        }
+        inFlight.clear();
+    }
+
+    private void step(Counter counter, long target, Steps<Void> result) {
+        if (counter.value == target) {
+            result.complete(null);
             return;
         }
-        String scratch = Step.join(parent, scratchName);
+        String scratch = Step.join(counter.path, scratchName);
         // The path is in the create, in its response and in the delete.
         long stepBytes = 3 * RequestWindow.bytesOf(client.chroot() + scratch, 0);
-        long steps = Math.min(stepsLeft, Math.max(1, TRANSACTION_BYTES / stepBytes));
-        result.after(
-                window.send(steps * stepBytes, () -> client.commit(createAndDelete(scratch, steps))),
-                done -> step(parent, stepsLeft - steps, warning, result));
+        long steps = Math.min(target - counter.value, Math.max(1, TRANSACTION_BYTES / stepBytes));
+        result.after(window.send(steps * stepBytes, () -> client.commit(createAndDelete(scratch, steps))), done -> {
+            counter.value += steps;
+            step(counter, target, result);
+        });
     }
 
     private static Transaction createAndDelete(String path, long times) {

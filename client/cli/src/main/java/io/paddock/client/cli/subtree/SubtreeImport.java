@@ -4,14 +4,20 @@ import io.paddock.client.Client;
 import io.paddock.client.cli.output.Output;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
  * The shell's {@code import}, for a program that makes the export itself.
  *
  * @param output receives progress and the reasons for refused znodes
  * @param root where the export's root goes
+ * @param counterSteps how often the whole import may create and delete a child to advance sequence counters
  */
-public record SubtreeImport(Client client, Output output, String root, boolean overwrite, boolean dryRun) {
+public record SubtreeImport(
+        Client client, Output output, String root, boolean overwrite, boolean dryRun, long counterSteps) {
+
+    /** The default budget. It causes roughly 125 MB of transaction log. */
+    public static final long COUNTER_STEPS = 1_000_000;
 
     /** Writes an export. It may close the stream. */
     public interface Export {
@@ -28,6 +34,9 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
      *
      * @param numberWarnings the warnings about sequence counters and data versions that may stay too low
      * @param lacksNumbers the export has no counters and versions
+     * @param numberNotes the raised versions and the steps, as lines for the user
+     * @param replaceable overwriting would help with some refused znode
+     * @param denied some znode was refused for a missing permission
      */
     public record Counts(
             long created,
@@ -36,12 +45,17 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
             long ephemerals,
             long refused,
             long numberWarnings,
-            boolean lacksNumbers) {}
+            boolean lacksNumbers,
+            long raisedVersions,
+            long counterSteps,
+            List<String> numberNotes,
+            boolean replaceable,
+            boolean denied) {}
 
     /** Writes nothing unless the whole export has arrived and is valid. */
     public Counts run(Export export, Preview preview) throws IOException, InterruptedException {
         try (ImportFile source = ImportFile.of(export)) {
-            ImportRun run = new ImportRun(client, output, root, overwrite, dryRun);
+            ImportRun run = new ImportRun(client, output, root, overwrite, dryRun, counterSteps);
             ImportCheck.run(source, run::exists, output);
             run.previewTo(preview);
             try (ExportReader reader = source.read()) {
@@ -55,7 +69,12 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
                     counts.ephemerals,
                     counts.failures,
                     counts.numberWarnings,
-                    counts.lacksNumbers);
+                    counts.lacksNumbers,
+                    counts.raisedVersions,
+                    counts.counterSteps,
+                    counts.numberNotes(dryRun, counterSteps),
+                    counts.replaceable,
+                    counts.denied);
         }
     }
 }

@@ -43,7 +43,8 @@ class ImportRunTest {
             new Output(new StreamSink(shown, shown, false, false), Format.TEXT, Style.PLAIN, false),
             "/copy",
             false,
-            false);
+            false,
+            SubtreeImport.COUNTER_STEPS);
 
     @Test
     void whatWasDoneBeforeTheConnectionBrokeIsCounted() throws IOException, InterruptedException {

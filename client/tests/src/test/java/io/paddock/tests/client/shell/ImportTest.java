@@ -101,6 +101,90 @@ class ImportTest {
         }
     }
 
+    @ParameterizedTest(name = "ZooKeeper: {0}")
+    @ValueSource(booleans = {false, true})
+    void oneBudgetServesImportedNamesFirstAndThenTheSmallestGaps(boolean apache) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("app.jsonl"),
+                HEADER
+                        + lines("/")
+                        + line("/huge", "null,\"nextSequence\":999990", 15)
+                        + line("/large", "null,\"nextSequence\":35", 15)
+                        + line("/small", "null,\"nextSequence\":30", 15)
+                        + line("/denied", "null,\"nextSequence\":20", 1)
+                        + lines("/names", "/names/other", "/names/n-0000000061"));
+        try (ServerProcess server = start(apache ? Installation.apache() : Installation.paddock());
+                Client client = Client.open(server.connectString())) {
+            ShellOutcome dry = run(
+                    server,
+                    "import --counter-steps 1e6 " + file,
+                    "import --dry-run " + file,
+                    "import --dry-run --counter-steps 100 " + file);
+            assertThat(dry.err())
+                    .contains("--counter-steps is 1e6", "Would use 125 of 1000000 steps", "Would use 90 of 100 steps");
+            assertThat(client.blocking().exists("/app")).isEmpty();
+
+            ShellOutcome real = run(server, "import --counter-steps 100 " + file);
+            assertThat(real.err())
+                    .contains(
+                            "Used 90 of 100 steps",
+                            "/app/large may stay below 35",
+                            "It needs 35 steps, and 10 are left")
+                    .hasLineCount(4);
+            assertThat(real.exitCode()).isZero();
+            assertThat(next(client.blocking(), "/app/names")).isEqualTo("n-0000000062");
+            assertThat(next(client.blocking(), "/app/small")).isEqualTo("n-0000000030");
+            assertThat(next(client.blocking(), "/app/large")).isEqualTo("n-0000000000");
+        }
+    }
+
+    @Test
+    void raisedVersionsAreReportedAndALegacyExportOmitsThem() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("app.jsonl"),
+                HEADER + line("/", "null,\"dataVersion\":9,\"nextSequence\":70", 31) + lines("/n-0000000061"));
+        Path legacy = directory.resolve("legacy.jsonl");
+        try (ServerProcess server = start(Installation.paddock())) {
+            ShellOutcome outcome = run(
+                    server,
+                    "import --dry-run " + file,
+                    "import " + file,
+                    "import " + file,
+                    "export --legacy /app " + legacy);
+            assertThat(outcome.err())
+                    .isEqualTo("Would raise the data version of 1 znode.\nRaised the data version of 1 znode.\n");
+            assertThat(legacy).content().hasLineCount(3).doesNotContain("dataVersion", "nextSequence");
+        }
+    }
+
+    @Test
+    void theAdviceFitsTheCauseOfARefusal() throws Exception {
+        Path file = Files.writeString(directory.resolve("app.jsonl"), HEADER + lines("/", "/child"));
+        String command = "import --json " + file;
+        try (ServerProcess server = start(Installation.paddock())) {
+            ShellOutcome outcome = run(
+                    server,
+                    "create /closed x world:anyone:rc,digest:bob:hash:a",
+                    "create /closed/in x world:anyone:r",
+                    "create /other x",
+                    command + " /closed/in/app",
+                    command + " /closed",
+                    command + " /no/parent",
+                    command + " /other");
+            assertThat(outcome.err().lines().filter(line -> line.contains("\"hint\"")))
+                    .satisfiesExactly(
+                            denied -> assertThat(denied).contains("addauth").doesNotContain("--overwrite", "create -p"),
+                            masked -> assertThat(masked).contains("addauth").doesNotContain("--overwrite"),
+                            orphan -> assertThat(orphan).contains("create -p").doesNotContain("--overwrite"),
+                            differs ->
+                                    assertThat(differs).contains("--overwrite").doesNotContain("addauth"));
+        }
+    }
+
+    private ShellOutcome run(ServerProcess server, String... commands) throws IOException {
+        return ShellKind.PADDOCK.run(directory, List.of(commands), "-server", server.connectString());
+    }
+
     @Test
     void aPathMayRepeatAndAParentThatExistsMayFollowItsChild() throws Exception {
         try (ServerProcess server = start(Installation.paddock());

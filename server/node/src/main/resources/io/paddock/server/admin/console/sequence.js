@@ -4,7 +4,9 @@
  */
 import { ask } from './server.js';
 
-/** A counter stops once the gaps between the imported numbers add up to more, because each step is two writes. */
+/** The budget of a whole import. Each step is two writes. */
+const STEPS_MAX = 1_000_000;
+/** Names count as sequential only until the gaps between their numbers add up to more. */
 const GAP_MAX = 1_000_000;
 /** Numbers from here on are usually Unix times, and get no warning. */
 const TIMES_MIN = 1_000_000_000;
@@ -22,34 +24,56 @@ export function numbersByParent(paths) {
   return parents;
 }
 
-/** Returns a warning if the counter stays below a number. */
-export async function advanceCounter(path, numbers, signal) {
-  const advance = async steps => (await ask('sequence', { path, steps }, '')).counter;
-  let counter = await advance(0);
+/** Returns the counter after some of the steps. With 0 steps, it only reads the counter. */
+const step = async (path, steps) => (await ask('sequence', { path, steps }, '')).counter;
+
+/** Returns the counter that is past the numbers, and a warning if some are too far away. */
+function targetOf(counter, numbers) {
   let target = counter;
-  let far;
   for (const [names, number] of numbers.sort((a, b) => a - b).entries()) {
     if (number - counter - names > GAP_MAX) {
-      far = number;
-      break;
+      const far = number < TIMES_MIN && `The sequence counter is ${target}, too far below the imported number ${String(number).padStart(10, '0')}`
+        + ' to advance it. New sequential names sort before that znode, and a sequential create fails if it reaches its name.';
+      return { target, far };
     }
     target = Math.max(target, number + 1);
   }
-  while (counter < target) {
-    signal.throwIfAborted();
-    counter = await advance(target - counter);
-  }
-  return far < TIMES_MIN && `The sequence counter is ${counter}, too far below the imported number ${String(far).padStart(10, '0')} to advance it.`
-    + ' New sequential names sort before that znode, and a sequential create fails if it reaches its name.';
+  return { target };
 }
 
-/** Advances a counter step by step, and returns whether it has reached the target. */
-export async function reachCounter(path, target, signal) {
-  try {
-    await advanceCounter(path, [target - 1], signal);
-    return (await ask('sequence', { path, steps: 0 }, '')).counter >= target;
-  } catch {
-    signal.throwIfAborted();
-    return false;
-  }
+/**
+ * Returns a function for one import, whose calls share one budget. It takes pairs of a path and numbers, and advances each counter past its numbers,
+ * the smallest gap first. For each pair, it returns the `path`, the final `counter`, and possibly a warning `far` and a `failure`.
+ */
+export function counterAdvancer(progress, signal) {
+  let stepsLeft = STEPS_MAX;
+  const attempt = (job, work) => work().catch(refusal => {
+    job.failure = refusal.message;
+  }).then(() => signal.throwIfAborted());
+  const advance = async job => {
+    if (job.target - job.counter > stepsLeft) {
+      throw new Error('The import has too few steps left. Use import --counter-steps in zkCli.sh.');
+    }
+    progress(`Advancing the sequence counter of ${job.path}`);
+    while (job.counter < job.target) {
+      signal.throwIfAborted();
+      const before = job.counter;
+      job.counter = await step(job.path, job.target - before);
+      stepsLeft -= job.counter - before;
+    }
+  };
+  return async pairs => {
+    const jobs = [...pairs].map(([path, numbers]) => ({ path, numbers }));
+    for (const job of jobs) {
+      await attempt(job, async () => {
+        job.counter = await step(job.path, 0);
+        Object.assign(job, targetOf(job.counter, job.numbers));
+      });
+    }
+    const gap = job => job.target - job.counter;
+    for (const job of jobs.filter(one => gap(one) > 0).sort((a, b) => gap(a) - gap(b))) {
+      await attempt(job, () => advance(job));
+    }
+    return jobs;
+  };
 }

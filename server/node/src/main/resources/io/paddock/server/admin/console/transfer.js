@@ -2,7 +2,7 @@
 import { el, bytes, count, counted } from './dom.js';
 import { field, question } from './dialogs.js';
 import { FILE_BYTES_MAX, createRecord, isValidPath, readExport, recordOf, sortedLines } from './export-file.js';
-import { advanceCounter, numbersByParent, reachCounter } from './sequence.js';
+import { counterAdvancer, numbersByParent } from './sequence.js';
 import { ask, request, streamLines } from './server.js';
 import { nameOf } from './tree.js';
 
@@ -194,7 +194,9 @@ async function runImport(exported, root, overwrite, progress, signal) {
     numbers.push({ path: root.slice(0, root.lastIndexOf('/')) || '/', nextSequence: exported.parentSequence });
   }
   progress('Raising sequence counters and versions');
-  const counters = [...warnings, ...await raiseNumbers(numbers, bodyBytesMax, signal), ...await advanceCounters(persistent, root, progress, signal)];
+  const notRaised = await raiseNumbers(numbers, bodyBytesMax, signal);
+  const advance = counterAdvancer(progress, signal);
+  const counters = [...warnings, ...await advancePastNames(persistent, root, advance), ...await advanceNotRaised(notRaised, advance)];
   const ephemerals = all.length - persistent.length;
   return [
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
@@ -204,7 +206,7 @@ async function runImport(exported, root, overwrite, progress, signal) {
   ];
 }
 
-/** Each entry has a path and one number. Returns the znodes whose number stays too low, each with the reason. */
+/** Each entry has a path and one number. Returns the entries that the server did not raise, each with the reason. */
 async function raiseNumbers(numbers, bytesMax, signal) {
   const wanted = numbers.filter(({ path, nextSequence, dataVersion }) => (nextSequence || dataVersion) && !`${path}/`.startsWith('/zookeeper/'));
   const encode = (path, { nextSequence = 0, dataVersion = 0 }) => recordOf([path, nextSequence, dataVersion]);
@@ -213,31 +215,29 @@ async function raiseNumbers(numbers, bytesMax, signal) {
   for (const { records } of batchesOf(wanted, '/', bytesMax, encode)) {
     signal.throwIfAborted();
     for (const reason of (await ask('raise', {}, await new Blob(records).arrayBuffer())).reasons) {
-      const { path, nextSequence, dataVersion } = wanted[index++];
-      if (reason && !(nextSequence > 0 && await reachCounter(path, nextSequence, signal))) {
-        problems.push([path, `The ${dataVersion ? 'data version' : 'sequence counter'} stays below ${dataVersion ?? nextSequence},`
-          + ` so numbers can repeat. ${reason}`]);
+      const entry = wanted[index++];
+      if (reason) {
+        problems.push({ ...entry, reason });
       }
     }
   }
   return problems;
 }
 
+/** Returns the znodes whose number stays too low, each with the reason. */
+async function advanceNotRaised(entries, advance) {
+  const jobs = await advance(entries.filter(({ nextSequence }) => nextSequence > 0).map(({ path, nextSequence }) => [path, [nextSequence - 1]]));
+  const reached = new Map(jobs.map(({ path, counter }) => [path, counter]));
+  return entries.filter(({ path, nextSequence }) => !(nextSequence > 0 && reached.get(path) >= nextSequence))
+    .map(({ path, nextSequence, dataVersion, reason }) =>
+      [path, `The ${dataVersion ? 'data version' : 'sequence counter'} stays below ${dataVersion ?? nextSequence}, so numbers can repeat. ${reason}`]);
+}
+
 /** Returns the parents whose counter stays too low, each with the reason. */
-async function advanceCounters(imported, root, progress, signal) {
+async function advancePastNames(imported, root, advance) {
   // A name far above the file's own counter is no sequence number. It may be a hash.
   const hasCounters = imported.some(({ nextSequence }) => nextSequence !== 0);
-  const problems = [];
-  for (const [parent, numbers] of numbersByParent(imported.filter(({ path }) => path !== '/').map(({ path }) => join(root, path)))) {
-    signal.throwIfAborted();
-    progress(`Advancing the sequence counter of ${parent}`);
-    const problem = await advanceCounter(parent, numbers, signal).then(far => !hasCounters && far).catch(refusal => {
-      signal.throwIfAborted();
-      return `A sequential create may fail, because the sequence counter cannot be advanced: ${refusal.message}`;
-    });
-    if (problem) {
-      problems.push([parent, problem]);
-    }
-  }
-  return problems;
+  const jobs = await advance(numbersByParent(imported.filter(({ path }) => path !== '/').map(({ path }) => join(root, path))));
+  return jobs.filter(({ failure, far }) => failure || (far && !hasCounters)).map(({ path, failure, far }) =>
+    [path, failure ? `A sequential create may fail, because the sequence counter cannot be advanced: ${failure}` : far]);
 }

@@ -54,6 +54,13 @@ public final class RestoreSubtreeCommand implements Subcommand {
     @Option(names = "--to", paramLabel = "PATH", description = "Restore to another path.")
     String destination;
 
+    @Option(
+            names = "--counter-steps",
+            paramLabel = "N",
+            description = "The most creates and deletes of a child to advance sequence counters; default: "
+                    + SubtreeImport.COUNTER_STEPS + ".")
+    long counterSteps = SubtreeImport.COUNTER_STEPS;
+
     @Option(names = "--json", description = "Print JSON.")
     boolean json;
 
@@ -77,12 +84,15 @@ public final class RestoreSubtreeCommand implements Subcommand {
         } catch (IllegalArgumentException invalid) {
             throw new UsageError(invalid.getMessage());
         }
+        if (counterSteps < 0) {
+            throw new UsageError("--counter-steps is " + counterSteps + "; expected 0 or more.");
+        }
         Source source = files.open(servers, terminal);
         SubtreeImport.Counts counts;
         try (Client client = servers.sessionBuilder(terminal).open()) {
             requireParent(client, target);
             Output refusals = new Output(new Warnings(terminal), Format.TEXT, Style.PLAIN, true);
-            counts = new SubtreeImport(client, refusals, target.toString(), overwrite, !apply)
+            counts = new SubtreeImport(client, refusals, target.toString(), overwrite, !apply, counterSteps)
                     .run(out -> source.export(root, zxid, out), (znode, replaces) -> list(terminal, znode, replaces));
         } catch (ClientException e) {
             boolean refused = e.is(ErrorCode.NO_AUTH)
@@ -141,6 +151,8 @@ public final class RestoreSubtreeCommand implements Subcommand {
         fields.put("ephemerals", counts.ephemerals());
         fields.put("refused", counts.refused());
         fields.put("numbers_may_repeat", counts.numberWarnings() > 0 || counts.lacksNumbers());
+        fields.put("raised_versions", counts.raisedVersions());
+        fields.put("counter_steps", counts.counterSteps());
         return fields;
     }
 
@@ -152,7 +164,12 @@ public final class RestoreSubtreeCommand implements Subcommand {
                 + (apply ? ". Overwritten: " : ". To overwrite: ") + counts.replaced()
                 + ". Unchanged: " + counts.same() + ". Ephemeral, left out: " + counts.ephemerals()
                 + ". Refused: " + counts.refused() + ".");
-        if (counts.refused() > 0 && !overwrite) {
+        counts.numberNotes().forEach(terminal::note);
+        if (counts.denied()) {
+            terminal.note(
+                    "A permission is missing. Authenticate as a user with all permissions on these znodes and their parents.");
+        }
+        if (counts.replaceable()) {
             terminal.note("A znode that exists keeps its data and ACL, unless you add --overwrite.");
         }
         if (!apply) {

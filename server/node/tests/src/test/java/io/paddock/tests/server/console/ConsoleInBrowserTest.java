@@ -369,6 +369,31 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void anImportHasOneBudgetForAllCounters() throws Exception {
+        create("/budget-anchor", "here");
+        go("/budget-anchor");
+        browser.sees(DETAILS, "here");
+        browser.logIn();
+        String file = """
+                {"export":1,"root":"/budget"}
+                {"path":"/",ACL}
+                {"path":"/large","nextSequence":999990,ACL}
+                {"path":"/small","nextSequence":20,ACL}
+                """.replace("ACL", "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":15}]");
+
+        importFile(file.getBytes(StandardCharsets.UTF_8), "/budget", "The sequence counter stays below 999990");
+
+        try (Client client = Client.open(server.connectString())) {
+            assertThat(client.blocking().getData("/budget/large").stat().cversion())
+                    .isZero();
+            assertThat(client.blocking()
+                            .create(NewNode.persistent("/budget/small/").sequential())
+                            .name())
+                    .isEqualTo("0000000020");
+        }
+    }
+
+    @Test
     void aPrettyFileIsImportedAndSequentialNamesContinueAfterIt() throws Exception {
         create("/pretty-anchor", "here");
         go("/pretty-anchor");

@@ -161,7 +161,8 @@ class HistoryCommandTest {
                 create /app/a/secret
                 To create: 2. To overwrite: 0. Unchanged: 0. Ephemeral, left out: 1. Refused: 1.
                 """);
-        assertThat(preview.err()).contains("/app already exists with different data", "Nothing was changed");
+        assertThat(preview.err())
+                .contains("/app already exists with different data", "--overwrite", "Nothing was changed");
         assertThat(data("/app/a")).isNull();
 
         assertThat(paddock(restore + " --apply").exitCode()).isEqualTo(3);
@@ -266,13 +267,29 @@ class HistoryCommandTest {
         for (Run run : List.of(paddock(restore), paddock(restore + " --apply"))) {
             assertThat(run.err())
                     .containsOnlyOnce("can repeat")
-                    .contains("The data version of /denied/a may stay below 1");
+                    .contains(
+                            "The data version of /denied/a may stay below 1",
+                            "the data version of 1 znode.",
+                            " 1 of 1000000 steps");
             assertThat(run.exitCode()).isEqualTo(3);
         }
         assertThat(client.call(Op.CREATE, Requests.create("/denied/a/", null, 2))
                         .in()
                         .string())
                 .endsWith("0000000001");
+    }
+
+    @Test
+    void aMissingPermissionIsNotAnsweredWithOverwrite() throws Exception {
+        create("/shut", "");
+        create("/shut/a", "");
+        long mistake = write(Op.DELETE, Requests.delete("/shut/a", -1));
+        write(Op.SET_ACL, Requests.setAcl("/shut", List.of(new AclEntry(Acl.READ, "world", "anyone")), -1));
+
+        assertThat(paddock("restore-subtree /shut/a --apply --before " + mistake)
+                        .err())
+                .contains("A permission is missing")
+                .doesNotContain("--overwrite");
     }
 
     @Test
