@@ -26,6 +26,7 @@ SUITE_SKIPS = (
     *OLDER_SERVER_TESTS,
     "MixedReleasesTest",
     "MixedReleaseClientsTest",
+    "ReleaseToolsTest",
     "DiskFillTest",
     "LargeTreeDoctorTest",
     # Its variant for ZooKeeper's server does not apply.
@@ -149,6 +150,10 @@ STEPS = [
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
     maven("all-leaks", "src-test/cluster", "LeakTest", "-Dleaks=all"),
     *(Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS) for each in RELEASES),
+    *(
+        Step(f"old-tools-{each}", f"src-test/cluster/mixed-releases {each} ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",))
+        for each in RELEASES[RELEASES.index("66a98af7") :]  # Earlier releases have no bin/paddock.
+    ),
     Step("old-tests-self-test", "python3 src-test/api/test_verdict.py", ("src-test/api/",), jdk=None),
     *(
         Step(
