@@ -71,23 +71,20 @@ class GuestClassLoaderTest {
                 .hasMessageContainingAll("found 4.1.", "needs Netty 4.2", "paddock-testing-shaded");
     }
 
+    /** Newer JDKs cache record classes softly. The JVM clears all soft references before an allocation fails. */
     private static void awaitCollection(WeakReference<ClassLoader> loader) {
-        if (Runtime.version().feature() > 17) {
-            clearSoftReferences();
-        }
+        boolean softly = Runtime.version().feature() > 17;
+        long length = Runtime.getRuntime().maxMemory() / Long.BYTES;
+        assumeTrue(!softly || length < Integer.MAX_VALUE - 8, "the heap is larger than the largest array");
         Eventually.eventually(Duration.ofSeconds(30), () -> {
+            if (softly) {
+                assertThatThrownBy(() -> LongBuffer.allocate((int) length)).isInstanceOf(OutOfMemoryError.class);
+            }
             System.gc();
             assertThat(loader.refersTo(null))
                     .as("the class loader is collected")
                     .isTrue();
         });
-    }
-
-    /** Newer JDKs cache record classes softly. The JVM clears all soft references before an allocation fails. */
-    private static void clearSoftReferences() {
-        long length = Runtime.getRuntime().maxMemory() / Long.BYTES;
-        assumeTrue(length < Integer.MAX_VALUE - 8, "the heap is larger than the largest array");
-        assertThatThrownBy(() -> LongBuffer.allocate((int) length)).isInstanceOf(OutOfMemoryError.class);
     }
 
     /** Takes the Netty modules that match the pattern from 4.1, and the others from 4.2. */
