@@ -34,7 +34,10 @@ def rolling_restart(ensemble: Ensemble, add: str = "", remove: str = "") -> None
 
 
 def draft(ensemble: Ensemble) -> str:
-    ensemble["operator"].run(manual.adapt(manual.block(PAGE, "--draft"), {"--draft": f"--draft --server {ensemble.address('zk1')}"}))
+    command = manual.adapt(manual.block(PAGE, "--draft"), {"--draft": f"--draft --server {ensemble.address('zk1')}"})
+    for warning in re.findall("^Warning: .*", ensemble["operator"].run(command, codes=(0, 3)).err, re.MULTILINE):
+        expect("bin/paddock " in warning, warning)
+        ensemble.paddock(warning.partition("bin/paddock ")[2])
     return ensemble["operator"].run("cat /tmp/access.policy").out
 
 
@@ -57,8 +60,14 @@ def four_restarts(ensemble: Ensemble) -> None:
         ensemble["kdc"].copy_to(server, "tls/admin.pem", "/tmp/admin.pem")
         server.run("cd /tmp\n" + manual.adapt(manual.block(PAGE, "install -d"), {"zk1": server.name}))
     ensemble["zk1"].run(manual.adapt(manual.block(PAGE, "reconfig"), {"--user super": "--auth-file conf/super.auth"}))
+    ensemble["operator"].run("cd /tmp\n" + manual.line(PAGE, "openssl rand"))
+    for server in ensemble.servers:
+        ensemble["operator"].copy_to(server, "/tmp/session.secret", "/tmp/session.secret")
+        server.run("cd /tmp\n" + manual.line(PAGE, "600 session.secret"))
 
     rolling_restart(ensemble, add=manual.block(PAGE, "portUnification=true"))
+    for server in ensemble.servers:
+        server.run("sed -i 's/accept //' /etc/paddock/session.secret")
     rolling_restart(ensemble, add="sslQuorum=" + manual.inline_settings(PAGE, "sslQuorum")["sslQuorum"])
     rolling_restart(ensemble, remove="portUnification")
     ensemble.shell("config").has("server.3=").lacks("^server.*2181")
