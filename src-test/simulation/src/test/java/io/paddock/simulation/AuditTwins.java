@@ -33,8 +33,8 @@ final class AuditTwins {
     private static final Path HOME = APPS.child("a");
     private static final List<Path> PATHS =
             List.of(Path.ROOT, APPS, APPS, APPS, HOME, HOME.child("x"), APPS.child("ab"), Path.of("/other"));
-    /** The two ensembles do not apply a write in the same millisecond. */
-    private static final Pattern WALL_TIME = Pattern.compile("0000018b[0-9a-f]{8}");
+    /** The two ensembles do not apply a write in the same millisecond. Their clocks start at 0x18bcfe56800. */
+    private static final Pattern WALL_TIME = Pattern.compile("0000018b[c-f][0-9a-f]{7}");
 
     private final TenantStage audited;
     private final TenantStage twin;
@@ -42,6 +42,7 @@ final class AuditTwins {
     private final long seed;
     private int episodes;
     private int cleanEpisodes;
+    private long zxidAfterRequest;
 
     AuditTwins(long seed) {
         this.seed = seed;
@@ -81,10 +82,6 @@ final class AuditTwins {
                     "A7",
                     "with -Dseed=" + seed + ", " + request + " gets " + expected + " in an audit, and then " + actual
                             + " under\n" + grants);
-        }
-        if (twin.operator.seenZxid() < audited.operator.seenZxid()) {
-            // A write that fails on its own server takes no zxid.
-            twin.operator.send(new Delete(Path.of("/missing"), -1));
         }
     }
 
@@ -132,13 +129,17 @@ final class AuditTwins {
     }
 
     /** Returns the response and the events. */
-    private static List<String> run(
-            TenantStage run, String policy, ClientRequest request, List<ClientRequest> changes) {
+    private List<String> run(TenantStage run, String policy, ClientRequest request, List<ClientRequest> changes) {
         connect(run, policy);
         run.a.events.clear();
         run.a.send(request);
         run.settle();
         String response = WALL_TIME.matcher(run.a.lastResponse).replaceAll("(time)");
+        if (run.a.seenZxid() < zxidAfterRequest) {
+            // The twin's write has failed on its own server, which takes no zxid.
+            run.operator.send(new Delete(Path.of("/missing"), -1));
+        }
+        zxidAfterRequest = run.a.seenZxid();
         changes.forEach(run.operator::send);
         run.a.send(new Ping());
         run.settle();
