@@ -95,7 +95,9 @@ public final class ErrorTexts {
             case -12, -112, -118 -> "connect opens a new session.";
             case -101 -> "ls " + parent(path) + " lists the existing znodes.";
             case -102 ->
-                (path == null ? "" : "getAcl " + path + " shows the ACL; ") + "addauth SCHEME AUTH authenticates you.";
+                "An ACL or the server's access policy denies this. "
+                        + (path == null ? "" : "getAcl " + path + " shows the ACL; ")
+                        + "paddock access lists the policy's refusals; addauth SCHEME AUTH authenticates you.";
             case -103 ->
                 path == null ? "config shows the current version." : "stat " + path + " shows the current version.";
             case -108 -> "An ephemeral znode cannot have children; create the parent without -e.";

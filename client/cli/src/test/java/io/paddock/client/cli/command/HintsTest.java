@@ -27,6 +27,12 @@ class HintsTest {
     }
 
     @Test
+    void noAuthNamesBothOfItsCauses() {
+        assertThat(ErrorTexts.hint(RefusedException.of(-102, OpCode.SET_DATA, "/a")))
+                .contains("getAcl /a", "access policy");
+    }
+
+    @Test
     void onlyAWriteMayHaveHappened() {
         assertThat(ErrorTexts.hint(lost(OpCode.SET_DATA))).contains("it broke").contains("check before you retry");
         assertThat(ErrorTexts.hint(lost(OpCode.GET_DATA))).contains("it broke").doesNotContain("repeat");
