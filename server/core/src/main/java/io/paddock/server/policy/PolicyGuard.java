@@ -206,6 +206,18 @@ public final class PolicyGuard {
                 }
             }
         });
-        return new Report(used.table(), refused.table(), new Observations.Table(List.of(), false), List.of());
+        return new Report(
+                uncounted(used.table()),
+                uncounted(refused.table()),
+                new Observations.Table(List.of(), false),
+                List.of());
+    }
+
+    /** A count stands for requests, and a guard may have counted the create already. */
+    private static Observations.Table uncounted(Observations.Table table) {
+        List<Observations.Row> rows = table.rows().stream()
+                .map(row -> new Observations.Row(row.identities(), row.path(), row.below(), row.actions(), 0))
+                .toList();
+        return new Observations.Table(rows, table.incomplete());
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,16 @@ class PolicyGuardTest {
 
     private void read(List<AuthId> who, String path) {
         guard.check(guard.subject(null, who), new GetData(Path.of(path), false));
+    }
+
+    @Test
+    void anOwnedEphemeralNeedsAGrantButCountsAsNoRequest() {
+        PolicyGuard.Report report = PolicyGuard.reportEphemerals(
+                Map.of(1L, guard.subject(null, HOST)), Map.of(1L, List.of("/a/lock"), 2L, List.of("/b")), 100_000);
+
+        assertThat(report.refused().rows())
+                .containsExactly(
+                        new Observations.Row(List.of("ip:10.0.0.1"), "/a/lock", false, List.of(Action.CREATE), 0));
     }
 
     @Test
