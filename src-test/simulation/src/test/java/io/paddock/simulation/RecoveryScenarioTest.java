@@ -12,8 +12,10 @@ import io.paddock.server.replica.OtherHistories;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.history.EpochMargin;
+import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -331,7 +333,7 @@ class RecoveryScenarioTest {
     }
 
     @Test
-    void aLeaderRecordsTheUsualListToo() throws IOException {
+    void theLeaderAndItsFollowersRecordTheUsualList() throws IOException {
         Ensemble recovered = recoverWithOneVoter();
         stage.isolate(1);
         disaster.tryLock(stage.peer(1));
@@ -342,6 +344,24 @@ class RecoveryScenarioTest {
         restartWith(recovered, 1);
         stage.pass(5_000);
         assertThat(stage.peer(1).serves()).isFalse();
+        disaster.requireRecovered(peers.subList(1, 3));
+    }
+
+    @Test
+    void aServerThatHasOnlyFetchedTheDataKnowsTheRecoveredVoters() throws IOException {
+        loseEnsemble();
+        recover(1, List.of(1L));
+        stage.boot(1);
+        for (SimPeer peer : peers.subList(1, 3)) {
+            restartWith(stage.peer(1).ensemble(), peer.sid());
+            stage.await("the transfer", peer::restores);
+            stage.await("the end of the transfer", () -> !peer.restores());
+            peer.crash();
+        }
+        stage.isolate(1);
+        restartWith(USUAL, 2, 3);
+        stage.pass(5_000);
+        assertThat(peers.subList(1, 3)).noneMatch(SimPeer::serves);
     }
 
     /** The first attempt on server 3 has that epoch. Servers 1 and 2 serve the second. */
@@ -359,7 +379,11 @@ class RecoveryScenarioTest {
         stage.boot(3);
         stage.pass(5_000);
         assertThat(otherHistories(3)).anyMatch(OtherHistories.Server::serves);
-        restartWith(USUAL, 1, 2);
+        stage.peer(2).kill("stops");
+        stage.pass(5_000);
+        stage.boot(2);
+        stage.pass(800);
+        assertThat(peers.subList(0, 2)).as("after one election").allMatch(SimPeer::serves);
         disaster.requireRecovered(peers.subList(0, 2));
         assertThat(join(2, 3, false)).as("a join on the wrong server").isFalse();
     }
@@ -401,6 +425,20 @@ class RecoveryScenarioTest {
         restartWith(stage.peer(1).ensemble(), 1, 2);
         stage.pass(5_000);
         assertThat(stage.peer(2).ensemble().voters()).isEqualTo(ALL);
+    }
+
+    @Test
+    void aLearnerLeavesAMasterOfAnotherRecovery() throws IOException {
+        recoverWithOneVoter();
+        SimPeer observer = stage.peer(2);
+        restartWith(observer.ensemble(), 2);
+        stage.await("the election", () -> observer.replicaRole() instanceof Discovering);
+        int other = observer.replica().historyReport().recovery().fingerprint() + 1;
+        byte[] info = new LeaderInfo(true, null, true, true, other).toBytes();
+        observer.linked(9_999, 1);
+        observer.receive(9_999, QuorumPacket.of(PacketType.LEADER_INFO, Zxid.of(9_000, 0), info), null);
+
+        assertThat(stage.simulation().trace().tail()).contains("has the data of another recovery");
     }
 
     private List<OtherHistories.Server> otherHistories(long sid) {

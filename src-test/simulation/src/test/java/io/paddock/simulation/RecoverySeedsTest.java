@@ -1,5 +1,7 @@
 package io.paddock.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,8 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Random recoveries. {@code -Drecovery.seeds} sets their number, and {@code -Drecovery.seed} the first. */
+/** Random recoveries. {@code -Drecovery.seeds} sets their number, and {@code -Drecovery.seed} the first. A single seed fails with a trace. */
 class RecoverySeedsTest {
+
+    private static final long SEEDS = Long.getLong("recovery.seeds", 25);
 
     private Luck luck;
     private Stage stage;
@@ -33,16 +37,18 @@ class RecoverySeedsTest {
 
     private void runSeeds(boolean withMistakes) {
         long first = Long.getLong("recovery.seed", 1);
-        for (long seed = first; seed < first + Long.getLong("recovery.seeds", 25); seed++) {
+        List<AssertionError> failures = new ArrayList<>();
+        for (long seed = first; seed < first + SEEDS; seed++) {
             try {
                 run(seed, withMistakes);
             } catch (IOException | RuntimeException | AssertionError e) {
-                throw new AssertionError(
+                failures.add(new AssertionError(
                         "-Drecovery.seed=" + seed + ": " + e + "\n"
                                 + stage.simulation().trace().tail(),
-                        e);
+                        e));
             }
         }
+        assertThat(failures).isEmpty();
     }
 
     private void run(long seed, boolean withMistakes) throws IOException {
@@ -53,8 +59,13 @@ class RecoverySeedsTest {
         Ensemble members =
                 luck.chance(0.3) ? Members.grouped(voters, observers, luck) : Members.majority(voters, observers);
         Variant variant = new Variant(Variant.observerOptions(luck.chance(0.3), true), 0, true);
-        stage = new Stage(
-                new Simulation(seed, members, dynamic ? 1 : 0, variant, ServerOptions.draw(luck), Trace.Told.THE_END));
+        stage = new Stage(new Simulation(
+                seed,
+                members,
+                dynamic ? 1 : 0,
+                variant,
+                ServerOptions.draw(luck),
+                SEEDS == 1 ? Trace.Told.THE_END : Trace.Told.NOTHING));
         disaster = new Disaster(stage);
         peers = members.peers().stream().map(peer -> stage.peer(peer.sid())).toList();
         peers.forEach(SimPeer::boot);

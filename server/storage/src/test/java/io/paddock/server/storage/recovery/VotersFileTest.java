@@ -1,0 +1,58 @@
+package io.paddock.server.storage.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.log.Records;
+import io.paddock.server.zab.wire.RecordedVoters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class VotersFileTest {
+
+    private static final RecordedVoters VOTERS = new RecordedVoters(
+            77,
+            List.of(
+                    EnsembleText.read("server.1=a:1:2\nserver.2=[::1]:1:2:observer;2181\nversion=100000000"),
+                    EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.1=3")));
+
+    private final SimDisk disk = Records.disk();
+    private final VotersFile file = new VotersFile(disk, Records.LOGS);
+
+    @Test
+    void theRecordIsDurableOnceItIsWritten() throws IOException {
+        assertThat(file.read()).isEqualTo(RecordedVoters.NONE);
+        file.write(VOTERS);
+
+        assertThat(new VotersFile(disk.durableCopy(), Records.LOGS).read()).isEqualTo(VOTERS);
+    }
+
+    @Test
+    void theCommentsDoNotChangeTheListThatCarriesThem() {
+        String members = "server.9=z:1:2\nversion=5";
+
+        assertThat(EnsembleText.read(members + VOTERS.toComments())).isEqualTo(EnsembleText.read(members));
+        assertThat(RecordedVoters.fromComments(members + VOTERS.toComments())).isEqualTo(VOTERS);
+    }
+
+    @Test
+    void aCorruptFileHasVotersOrNamesTheCure() throws IOException {
+        Random random = new Random(1);
+        Path path = Records.LOGS.resolve(VotersFile.NAME);
+        for (int i = 0; i < 1_000; i++) {
+            file.write(VOTERS);
+            disk.flip(path, random.nextLong(disk.size(path)), 1 + random.nextInt(255));
+            try {
+                assertThat(file.read().lists())
+                        .isNotEmpty()
+                        .noneMatch(list -> list.voters().isEmpty());
+            } catch (IOException e) {
+                assertThat(e).hasMessageContainingAll(path + " is corrupt", "Copy it from the leader");
+            }
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.paddock.tests.tools.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.recipes.Lock;
+import io.paddock.server.command.PaddockMain;
+import io.paddock.server.command.terminal.Terminal;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.TestEnsemble;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The runbook for a lost quorum from start to end, on three servers with a static list, while two clients compete for a lock. */
+@Tag("long")
+class RecoveryRunbookTest {
+
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /** An acknowledged write by the holder of the lock. */
+    private record Write(String path, long token) {}
+
+    @TempDir
+    Path directory;
+
+    private final Map<Long, String> usualFiles = new HashMap<>();
+    private final List<Write> writes = new CopyOnWriteArrayList<>();
+    private final ExecutorService clients = Executors.newFixedThreadPool(2);
+    private volatile Exception lastFailure;
+    private TestEnsemble ensemble;
+
+    @BeforeEach
+    void start() throws IOException {
+        ensemble = TestEnsemble.of(
+                directory,
+                Collections.nCopies(3, Installation.paddock()),
+                0,
+                setup -> setup.shortLived().keepConfiguration().config("4lw.commands.whitelist", "*"));
+        ensemble.start(LIMIT);
+        for (long sid : ensemble.sids()) {
+            usualFiles.put(sid, Files.readString(config(sid)));
+        }
+        String servers = ensemble.connectString();
+        clients.execute(() -> competeForLock(servers));
+        clients.execute(() -> competeForLock(servers));
+        awaitWrites();
+        for (long sid : ensemble.sids()) {
+            requireWritesOn(sid);
+        }
+    }
+
+    @AfterEach
+    void stop() throws IOException, InterruptedException {
+        clients.shutdownNow();
+        ensemble.close();
+        assertThat(clients.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+    }
+
+    @Test
+    void oneSurvivorServesAndReturnsToThreeVoters() throws Exception {
+        ensemble.server(3).kill();
+        requireWritesOn(1); // From here on, every write needs server 1.
+        ensemble.server(2).kill();
+        ensemble.server(1).stop();
+
+        run(1, 0, "recover --voters 1 --apply");
+        ensemble.server(1).begin();
+        awaitWrites();
+        for (long sid : List.of(2L, 3L)) {
+            join(sid, 1, 0, "");
+        }
+        ensemble.start(LIMIT);
+
+        for (long sid : List.of(3L, 2L, 1L)) {
+            ensemble.server(sid).stop();
+            Files.writeString(config(sid), usualFiles.get(sid));
+            ensemble.start(LIMIT);
+            awaitWrites();
+        }
+        assertThat(Eventually.eventually(LIMIT, () -> run(1, 0, "status --server " + ensemble.connectString())))
+                .contains("3 of 3 voters");
+
+        ensemble.server(1).kill();
+        awaitWrites();
+        requireWritesOn(2);
+        requireWritesOn(3);
+        assertThat(writes.stream().sorted(Comparator.comparing(Write::path)).map(Write::token))
+                .isSorted()
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void twoRecoveriesOfOneEpochStayApartUntilAJoinDiscardsOne() throws Exception {
+        clients.shutdownNow();
+        assertThat(clients.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+        requireWritesOn(1);
+        for (long sid : ensemble.sids()) {
+            ensemble.server(sid).kill();
+        }
+        run(3, 0, "recover --voters 3 --epoch 5000000 --apply");
+        run(1, 0, "recover --voters 1 --epoch 5000000 --apply");
+        ensemble.server(1).begin();
+        ensemble.server(3).begin();
+        ensemble.awaitServing(LIMIT);
+        try (Client client = open(ensemble.server(1).connectString())) {
+            write(client, 0);
+        }
+
+        Eventually.eventually(
+                LIMIT, () -> assertThat(ensemble.server(1).ask("mntr")).contains("zk_second_ensemble_servers\t1"));
+        assertThat(ensemble.lastWords(1)).contains("A second ensemble is serving: server 3");
+        assertThat(run(2, 1, "recover --join --apply --server " + ensemble.connectString()))
+                .contains("different recoveries");
+        ensemble.server(3).stop();
+        String before = Files.readString(config(3));
+        assertThat(join(3, 1, 1, "")).contains("add --discard");
+        assertThat(config(3)).hasContent(before);
+
+        assertThat(join(3, 1, 0, " --discard")).contains("are lost", "before-restore-2");
+        ensemble.server(3).begin();
+        requireWritesOn(3);
+        assertThat(ensemble.server(1).ask("mntr")).doesNotContain("zk_second_ensemble_servers");
+    }
+
+    /** A write uses the session of its lock, so the tokens must rise with the sequence numbers. */
+    private void competeForLock(String servers) {
+        while (!clients.isShutdown()) {
+            try (Client client = open(servers)) {
+                Lock lock = new Lock(client, "/lock");
+                while (!clients.isShutdown()) {
+                    try (Lock.Held held = lock.acquire()) {
+                        write(client, held.token());
+                    }
+                }
+            } catch (Exception e) {
+                lastFailure = e; // Outages and expired sessions are part of the test.
+            }
+        }
+    }
+
+    private void write(Client client, long token) throws InterruptedException {
+        writes.add(new Write(
+                client.blocking()
+                        .create(NewNode.persistent("/write-").sequential())
+                        .path(),
+                token));
+    }
+
+    private static Client open(String servers) throws InterruptedException {
+        return Client.builder(servers)
+                .sessionTimeout(Duration.ofSeconds(6))
+                .connectionWait(LIMIT)
+                .open();
+    }
+
+    private void awaitWrites() {
+        int before = writes.size();
+        Eventually.eventually(
+                LIMIT,
+                () -> assertThat(writes.size())
+                        .as("writes; last failure: %s", lastFailure)
+                        .isGreaterThan(before + 10));
+    }
+
+    /** Opening a session is a write, so the server then has every earlier one. */
+    private void requireWritesOn(long sid) {
+        List<String> names =
+                writes.stream().map(write -> write.path().substring(1)).toList();
+        List<String> found = Eventually.eventually(LIMIT, () -> {
+            try (Client client = open(ensemble.server(sid).connectString())) {
+                return client.blocking().getChildren("/").names();
+            }
+        });
+        assertThat(names).as("a lost write's name would recur").doesNotHaveDuplicates();
+        assertThat(found).containsAll(names);
+    }
+
+    private String join(long sid, long source, int exitCode, String options) throws InterruptedException {
+        return run(
+                sid,
+                exitCode,
+                "recover --join --server " + ensemble.server(source).connectString() + " --apply" + options);
+    }
+
+    private Path config(long sid) {
+        return ensemble.directoryOf(sid).resolve("zoo.cfg");
+    }
+
+    private String run(long sid, int exitCode, String command) throws InterruptedException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        int code = PaddockMain.run(
+                new Terminal(
+                        output, output, Map.of("PADDOCK_CONFIG", config(sid).toString())),
+                command.split(" ", -1));
+        String text = output.toString(StandardCharsets.UTF_8);
+        assertThat(code).as("%s: %s", command, text).isEqualTo(exitCode);
+        return text;
+    }
+}
