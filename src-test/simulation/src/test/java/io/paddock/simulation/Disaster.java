@@ -106,6 +106,7 @@ final class Disaster {
             giveUp();
             origin = witness.restarts(Zxid.of(epoch, 0), survivor.ensemble());
             survivor.replacedOffline(origin);
+            survivor.storage().holds(recovery.state().tree());
         } else if (!written.isEmpty()) {
             throw new Broken("S17", survivor + " has the new voters and the old sessions");
         }
@@ -155,8 +156,7 @@ final class Disaster {
             return true;
         }
         peer.emptiedOffline();
-        return runTool(peer, crashAfter, () -> join.setDataAside(disk, source.ensemble(), peer.sid()))
-                || join(peer, source, discard, NO_CRASH);
+        return runTool(peer, crashAfter, () -> join.setDataAside(disk)) || join(peer, source, discard, NO_CRASH);
     }
 
     /** Runs {@code backup restore} on a stopped server, and returns whether it has finished. */

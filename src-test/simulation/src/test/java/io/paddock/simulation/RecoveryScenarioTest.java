@@ -380,10 +380,14 @@ class RecoveryScenarioTest {
         stage.pass(5_000);
         assertThat(otherHistories(3)).anyMatch(OtherHistories.Server::serves);
         stage.peer(2).kill("stops");
-        stage.pass(5_000);
+        assertThat(stage.simulation()
+                        .runUntil(
+                                5_000,
+                                () -> stage.peer(1).replicaRole() instanceof Discovering joining
+                                        && joining.leader() == 3))
+                .as("server 1 elects server 3")
+                .isFalse();
         stage.boot(2);
-        stage.pass(800);
-        assertThat(peers.subList(0, 2)).as("after one election").allMatch(SimPeer::serves);
         disaster.requireRecovered(peers.subList(0, 2));
         assertThat(join(2, 3, false)).as("a join on the wrong server").isFalse();
     }
@@ -396,6 +400,21 @@ class RecoveryScenarioTest {
             requireAllRecovered();
             assertThat(stage.peer(3).storage().files()).contains("before-restore-2");
         }
+    }
+
+    @Test
+    void aJoinedServerStartsNoEmptyEnsembleIfItsOwnListReturns() throws IOException {
+        loseEnsemble();
+        disaster.recoverInVain(stage.peer(3), List.of(3L), 9_000);
+        Ensemble abandoned = stage.peer(3).ensemble();
+        recover(1, List.of(1L, 3L));
+        stage.boot(1);
+        assertThat(join(3, 1, true)).isTrue();
+        restartWith(abandoned, 3);
+        stage.pass(10_000);
+        assertThat(stage.peer(3).serves()).isFalse();
+        restartWith(stage.peer(1).ensemble(), 2, 3);
+        requireAllRecovered();
     }
 
     @Test

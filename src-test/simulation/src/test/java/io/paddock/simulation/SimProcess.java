@@ -167,7 +167,7 @@ final class SimProcess implements PeerWorld {
         if (state.shortened()) {
             history.withhold();
         }
-        history.voters(storage.loadVoters());
+        history.voters(storage.loadVoters(state.tree()));
         history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();
         Configuration members = world.membersChange()

@@ -2,6 +2,7 @@ package io.paddock.simulation;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.ReplicaInput;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.ProgressDisk;
@@ -117,6 +118,7 @@ final class SimStorage {
     private long unforcedZxid;
     private long acceptedEpoch;
     private long currentEpoch;
+    private int recoveryOnDisk;
 
     SimStorage(SimPeer peer, SimWorld world, Luck luck) {
         this.peer = peer;
@@ -517,17 +519,23 @@ final class SimStorage {
         cutting = true;
     }
 
-    /** The lists in {@code paddock.voters}; empty unless the data was recovered. */
+    /** The lists in the {@link VotersFile}; empty unless the data was recovered. */
     List<Ensemble> recordedLists() {
         try {
-            return new VotersFile(disk, DIRECTORY).read().lists();
+            return new VotersFile(disk, DIRECTORY, recoveryOnDisk).read().lists();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    RecordedVoters loadVoters() {
-        return keeper.loadVoters();
+    /** The files now hold that tree. */
+    void holds(Tree tree) {
+        recoveryOnDisk = RecoveryMark.recovery(tree).fingerprint();
+    }
+
+    RecordedVoters loadVoters(Tree tree) {
+        holds(tree);
+        return keeper.loadVoters(tree);
     }
 
     void persistVoters(RecordedVoters voters) {
@@ -569,6 +577,7 @@ final class SimStorage {
             savesOwnTree = false;
             world.witness().replacesOnDisk(peer, durable, snapshot.node());
             durable = snapshot.node();
+            holds(tree);
             if (zxid == 0) {
                 peer.hasDataAgain();
             }

@@ -55,7 +55,7 @@ final class EnsembleMember implements RunMode {
         this.restoration = new SoleMemberRestoration(parts, memory::current);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));
-        self.history().voters(parts.database().keeper().loadVoters());
+        self.history().voters(parts.database().keeper().loadVoters(recovered.tree()));
         this.recoveryLog = new RecoveryLog(self);
         parts.metrics()
                 .optionalGauge(Metric.SECOND_ENSEMBLE_SERVERS, recoveryLog::secondEnsembleServers, count -> count);

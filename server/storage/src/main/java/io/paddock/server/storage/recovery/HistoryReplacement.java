@@ -137,7 +137,7 @@ public final class HistoryReplacement {
                 || parsed.kind().equals("snapshot")
                 || name.startsWith(EpochFiles.CURRENT)
                 || name.startsWith(EpochFiles.ACCEPTED)
-                || name.equals(VotersFile.NAME)
+                || name.startsWith(VotersFile.PREFIX)
                 || name.equals(Quarantine.MARKER);
     }
 

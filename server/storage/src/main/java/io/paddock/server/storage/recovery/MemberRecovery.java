@@ -82,6 +82,12 @@ public final class MemberRecovery {
             quarantine.lift();
             reason = null;
         }
+        if (RecoveryJoin.REASON.equals(reason)) {
+            // Even a voter that every quorum needs can wait: the survivor offers its snapshot without an election.
+            quarantine.setAside();
+            LOG.info("This server waits for the data of the ensemble that paddock recover --join has named");
+            return recovery().lost();
+        }
         RecoveredState proven = reason == null ? null : proven(Quarantine.divergedAt(reason));
         if (proven != null) {
             LOG.warn(

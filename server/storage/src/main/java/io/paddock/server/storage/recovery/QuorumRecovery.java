@@ -135,7 +135,7 @@ public final class QuorumRecovery {
         RecoveryId recovery = previous.next(end.epoch(), epoch, random);
         RecoveryMark.markRecovered(tree, recovery);
         List<Path> folders = new HistoryReplacement(disk, directories).replaceBy(tree, epoch, state.newestTimeMs());
-        new VotersFile(disk, directories.snapshots())
+        new VotersFile(disk, directories.snapshots(), recovery.fingerprint())
                 .write(new RecordedVoters(recovery.fingerprint(), List.of(members)));
         writer.write(members);
         // This tells the survivor from the servers that copy its snapshot, and lets it win their election.

@@ -1,6 +1,5 @@
 package io.paddock.server.storage.recovery;
 
-import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
@@ -27,7 +26,7 @@ public final class RecoveryJoin {
         DISCARDS_WRITES
     }
 
-    private static final String REASON = "paddock recover --join has set it aside";
+    static final String REASON = "paddock recover --join has set it aside";
 
     private final DataDirs directories;
     private final boolean isRepeated;
@@ -88,10 +87,10 @@ public final class RecoveryJoin {
     }
 
     /**
-     * Leaves a server without data and without epochs, and returns the folders with its files. Write the member list first: under its own list, the
-     * server might start an empty ensemble.
+     * Leaves a server without data and without epochs, and returns the folders with its files. The quarantine marker stays, so that
+     * the server starts no empty ensemble.
      */
-    public List<Path> setDataAside(Disk disk, Ensemble members, long sid) throws IOException {
+    public List<Path> setDataAside(Disk disk) throws IOException {
         Quarantine quarantine = quarantine(disk, directories);
         if (!isRepeated && disk.exists(quarantine.marker())) {
             quarantine.lift(); // It describes earlier data.
@@ -101,11 +100,7 @@ public final class RecoveryJoin {
         disk.forceDirectory(directories.snapshots());
         // After a crash, the marker keeps the server from using half of its files.
         quarantine.declare(REASON);
-        List<Path> folders = new HistoryReplacement(disk, directories)
+        return new HistoryReplacement(disk, directories)
                 .setAside(quarantine.marker(), HistoryReplacement::belongsToHistory);
-        if (!members.decidesWithout(sid)) {
-            quarantine.lift(); // No leader can restore such a voter first (decision 0012).
-        }
-        return folders;
     }
 }

@@ -9,19 +9,23 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Keeps the {@link RecordedVoters} beside the snapshots. ZooKeeper and earlier releases ignore the file. */
+/**
+ * Keeps the {@link RecordedVoters} beside the snapshots. ZooKeeper and earlier releases ignore the file.
+ *
+ * <p>Each recovery has its own file. A server writes the new record before the new snapshot, and a crash must not leave the old data without its record.
+ */
 public final class VotersFile {
 
-    static final String NAME = "paddock.voters";
+    static final String PREFIX = "paddock.voters-";
 
     private static final int BYTES_MAX = 4 << 20;
 
     private final Disk disk;
     private final Path path;
 
-    public VotersFile(Disk disk, Path snapDirectory) {
+    public VotersFile(Disk disk, Path snapDirectory, int recovery) {
         this.disk = disk;
-        this.path = snapDirectory.resolve(NAME);
+        this.path = snapDirectory.resolve(PREFIX + recovery);
     }
 
     public RecordedVoters read() throws IOException {
@@ -42,7 +46,7 @@ public final class VotersFile {
 
     /** A crash leaves the old or the new file. */
     public void write(RecordedVoters voters) throws IOException {
-        Path unfinished = path.resolveSibling(NAME + EpochFiles.UNFINISHED);
+        Path unfinished = path.resolveSibling(path.getFileName() + EpochFiles.UNFINISHED);
         disk.deleteIfExists(unfinished);
         try (DiskFile file = disk.create(unfinished)) {
             file.write(0, ByteBuffer.wrap(voters.text().getBytes(StandardCharsets.UTF_8)));

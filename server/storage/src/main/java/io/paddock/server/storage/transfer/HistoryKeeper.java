@@ -207,9 +207,13 @@ public final class HistoryKeeper {
     }
 
     /** Before the log thread starts. */
-    public RecordedVoters loadVoters() {
+    public RecordedVoters loadVoters(Tree tree) {
         try {
-            return new VotersFile(disk, directories.snapshots()).read();
+            return new VotersFile(
+                            disk,
+                            directories.snapshots(),
+                            RecoveryMark.recovery(tree).fingerprint())
+                    .read();
         } catch (IOException e) {
             throw new StorageFailure("Cannot read the record of the voters: " + e.getMessage(), e);
         }
@@ -218,7 +222,7 @@ public final class HistoryKeeper {
     public void persistVoters(RecordedVoters voters) {
         logThread.accept(log -> {
             beforeSmallFile.run();
-            new VotersFile(disk, directories.snapshots()).write(voters);
+            new VotersFile(disk, directories.snapshots(), voters.recovery()).write(voters);
             return log;
         });
     }

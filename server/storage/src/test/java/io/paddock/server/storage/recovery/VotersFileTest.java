@@ -21,14 +21,22 @@ class VotersFileTest {
                     EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.1=3")));
 
     private final SimDisk disk = Records.disk();
-    private final VotersFile file = new VotersFile(disk, Records.LOGS);
+    private final VotersFile file = new VotersFile(disk, Records.LOGS, 77);
 
     @Test
     void theRecordIsDurableOnceItIsWritten() throws IOException {
         assertThat(file.read()).isEqualTo(RecordedVoters.NONE);
         file.write(VOTERS);
 
-        assertThat(new VotersFile(disk.durableCopy(), Records.LOGS).read()).isEqualTo(VOTERS);
+        assertThat(new VotersFile(disk.durableCopy(), Records.LOGS, 77).read()).isEqualTo(VOTERS);
+    }
+
+    @Test
+    void theRecordOfALaterRecoveryLeavesThatOfTheDataOnDisk() throws IOException {
+        file.write(VOTERS);
+        new VotersFile(disk, Records.LOGS, 78).write(new RecordedVoters(78, VOTERS.lists()));
+
+        assertThat(file.read()).isEqualTo(VOTERS);
     }
 
     @Test
@@ -42,7 +50,7 @@ class VotersFileTest {
     @Test
     void aCorruptFileHasVotersOrNamesTheCure() throws IOException {
         Random random = new Random(1);
-        Path path = Records.LOGS.resolve(VotersFile.NAME);
+        Path path = Records.LOGS.resolve(VotersFile.PREFIX + 77);
         for (int i = 0; i < 1_000; i++) {
             file.write(VOTERS);
             disk.flip(path, random.nextLong(disk.size(path)), 1 + random.nextInt(255));

@@ -273,7 +273,7 @@ public final class RecoverCommand implements Subcommand {
             local.changes(next, epoch).apply();
             List<Path> folders;
             try {
-                folders = keepsData ? List.of() : data.setDataAside(FileDisk.ownerOnly(), next, local.id());
+                folders = keepsData ? List.of() : data.setDataAside(FileDisk.ownerOnly());
             } catch (IOException e) {
                 throw new ChangeFailure(
                         "set the data aside",
