@@ -10,10 +10,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 
 /** Gives a new file the permissions of an existing file. Not public API. */
 public final class FilePermissions {
@@ -30,7 +32,10 @@ public final class FilePermissions {
         }
         AclFileAttributeView view = Files.getFileAttributeView(model, AclFileAttributeView.class);
         List<AclEntry> acl = view == null ? List.of() : view.getAcl();
-        return openEmpty(acl.isEmpty() ? PrivateFiles.createFile(file) : Files.createFile(file, new WindowsAcl(acl)));
+        return FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                acl.isEmpty() ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[] {new WindowsAcl(acl)});
     }
 
     /** Java has no API for POSIX ACLs, but a copy carries them along. A private directory hides the copy until it has its group and its ACL. */
