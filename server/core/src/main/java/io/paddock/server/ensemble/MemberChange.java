@@ -18,6 +18,7 @@ public final class MemberChange {
     /** Hosts that mean another machine on each machine. */
     private static final Pattern OWN_MACHINE = Pattern.compile("localhost|127\\..*|0\\.0\\.0\\.0|[0:]+1?");
 
+    private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|[0:]+");
     private static final Pattern NOT_IN_HOST = Pattern.compile("[\\p{Z}\\p{C}\\\\\\[\\]]");
 
     private MemberChange() {}
@@ -79,11 +80,15 @@ public final class MemberChange {
         boolean overlaps(Listener other) {
             return port == other.port
                     && port != 0
-                    && (host.equalsIgnoreCase(other.host) || isOwnMachine() || other.isOwnMachine());
+                    && (address().equalsIgnoreCase(other.address()) || isWildcard() || other.isWildcard());
         }
 
-        private boolean isOwnMachine() {
-            return host.isEmpty() || OWN_MACHINE.matcher(host).matches();
+        private String address() {
+            return host.isEmpty() || host.equalsIgnoreCase("localhost") ? "127.0.0.1" : host;
+        }
+
+        private boolean isWildcard() {
+            return WILDCARD.matcher(host).matches();
         }
     }
 
