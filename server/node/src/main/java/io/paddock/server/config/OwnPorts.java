@@ -25,7 +25,7 @@ import java.util.function.Function;
 record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
 
     /** A single line is that of this server even without a number, if nothing else says a port. */
-    static OwnPorts read(Settings settings, List<MemberLine> lines, long serverId) {
+    static OwnPorts read(Settings settings, List<MemberLine> lines, long serverId, MetricsConfig metrics) {
         MemberLine own = lines.size() == 1 && !settings.isSet(Keys.CLIENT_PORT) ? lines.get(0) : null;
         for (MemberLine line : lines) {
             if (line.peer().sid() == serverId) {
@@ -40,25 +40,34 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
         InetSocketAddress secure =
                 address(settings, own, peer.secureClient(), "secure client address", ListenConfig::secureAddress);
         if (Members.isCommitted(settings)) {
-            secure = unlessTaken(settings, own, secure, null);
-            plain = unlessTaken(settings, own, plain, secure);
+            // A port in the static file wins over one in the line. Within the line, TLS wins.
+            secure = unlessTaken(
+                    settings, own, metrics, secure, plain == null ? ListenConfig.clientAddress(settings) : null);
+            plain = unlessTaken(
+                    settings, own, metrics, plain, secure == null ? ListenConfig.secureAddress(settings) : secure);
         }
         return new OwnPorts(own.at(), plain, secure);
     }
 
     /**
-     * Returns null for a client address that the line also uses for elections or for TLS. The server then still starts and votes, so that a reconfig can
+     * Returns null for a client address that the server needs for something else. The server then still starts and votes, so that a reconfig can
      * correct the committed line.
      */
     private static InetSocketAddress unlessTaken(
-            Settings settings, MemberLine own, InetSocketAddress client, InetSocketAddress secure) {
+            Settings settings,
+            MemberLine own,
+            MetricsConfig metrics,
+            InetSocketAddress client,
+            InetSocketAddress other) {
         if (client == null || client.getPort() == 0) {
             return client;
         }
         BiPredicate<String, Integer> takes =
                 (host, port) -> port == client.getPort() && PortConflicts.overlap(client.getHostString(), host);
         boolean listensOnAll = settings.flag(Keys.QUORUM_LISTEN_ON_ALL);
-        boolean isTaken = (secure != null && takes.test(secure.getHostString(), secure.getPort()))
+        boolean isTaken = (other != null && takes.test(other.getHostString(), other.getPort()))
+                || PortConflicts.monitoringPorts(settings, metrics).stream()
+                        .anyMatch(at -> takes.test(at.host(), at.port()))
                 || own.peer().addresses().stream()
                         .anyMatch(at ->
                                 takes.test(listensOnAll ? PeerLine.ALL_INTERFACES : at.host(), at.electionPort()));
@@ -66,8 +75,8 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
             settings.report(
                     Severity.ERROR,
                     own.at(),
-                    "This line uses port " + client.getPort() + " twice, so the server starts without that client port",
-                    "a reconfig that sets another client port");
+                    "This server uses port " + client.getPort() + " twice, so it starts without that client port",
+                    "a reconfig that sets another client port, or another port for the key that uses this one");
         }
         return isTaken ? null : client;
     }

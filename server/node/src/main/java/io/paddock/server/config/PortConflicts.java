@@ -46,34 +46,41 @@ final class PortConflicts {
                     Use.OPTIONAL,
                     BindFailure.changeAddress("admin.serverAddress"));
         }
-        if (config.metrics().hasMetricsPort()) {
+        ports.listeners.addAll(monitoringPorts(settings, config.metrics()));
+        ports.reportPairs();
+        return List.copyOf(ports.listeners);
+    }
+
+    /** Returns the ports for metrics and JMX. The server cannot start without them. */
+    static List<ListeningPort> monitoringPorts(Settings settings, MetricsConfig metrics) {
+        PortConflicts ports = new PortConflicts(settings);
+        if (metrics.hasMetricsPort()) {
             ports.add(
                     Keys.HEALTH_PORT,
-                    config.metrics().address(),
-                    config.metrics().port(),
+                    metrics.address(),
+                    metrics.port(),
                     Use.REQUIRED,
                     BindFailure.changeAddress("metricsPortAddress"));
         }
-        if (config.metrics().hasProviderPort()) {
+        if (metrics.hasProviderPort()) {
             ports.add(
                     Keys.METRICS_PORT,
-                    config.metrics().httpHost(),
-                    config.metrics().httpPort(),
+                    metrics.httpHost(),
+                    metrics.httpPort(),
                     Use.REQUIRED,
                     BindFailure.changeAddress("metricsProvider.httpHost"));
         }
-        if (config.metrics().https() != null) {
+        if (metrics.https() != null) {
             ports.add(
                     Keys.METRICS_HTTPS_PORT,
-                    config.metrics().httpHost(),
-                    config.metrics().https().port(),
+                    metrics.httpHost(),
+                    metrics.https().port(),
                     Use.REQUIRED,
                     BindFailure.changeAddress("metricsProvider.httpHost"));
         }
         ports.addJmxPort("port");
         ports.addJmxPort("rmi.port");
-        ports.reportPairs();
-        return List.copyOf(ports.listeners);
+        return ports.listeners;
     }
 
     private void add(Key key, String host, int port, Use use, String addressAdvice) {

@@ -128,7 +128,8 @@ public final class ServerConfigReader {
     static ServerConfig config(Settings settings, String text, List<ListeningPort> ports) {
         checkClassNames(settings);
         Members members = Members.read(settings);
-        OwnPorts own = OwnPorts.read(settings, members.lines(), members.serverId());
+        MetricsConfig metrics = MetricsConfig.read(settings);
+        OwnPorts own = OwnPorts.read(settings, members.lines(), members.serverId(), metrics);
         ListenConfig listen = ListenConfig.read(settings, own);
         TlsConfig tls = TlsConfig.read(settings, members, own);
         AccessConfig access = AccessConfig.read(settings, tls);
@@ -146,7 +147,7 @@ public final class ServerConfigReader {
                 SaslConfig.read(settings, access),
                 PurgeConfig.read(settings),
                 AdminConfig.read(settings),
-                MetricsConfig.read(settings),
+                metrics,
                 PauseConfig.read(settings),
                 AuditConfig.read(settings),
                 EnsembleConfig.read(settings, members.ensemble(), members.serverId()));

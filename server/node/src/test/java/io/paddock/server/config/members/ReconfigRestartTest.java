@@ -81,6 +81,33 @@ class ReconfigRestartTest {
         assertThat(config(start).ensemble().ensemble()).isEqualTo(faulty.withVersion(VERSION));
     }
 
+    /** The leader does not know the other servers' files. */
+    @ParameterizedTest
+    @CsvSource({
+        ";7, secureClientPort=7",
+        ";;7, clientPort=7",
+        ";7, metricsPort=7",
+        ";7000, metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider"
+    })
+    void aCommittedClientPortThatAKeyAlsoUsesDoesNotPreventAStart(String clients, String key) throws IOException {
+        Ensemble next = joined("127.0.0.1:1:2" + clients);
+        assertThat(restart(3, key, next.withVersion(0))).isInstanceOf(ConfigResult.Refused.class);
+        ConfigResult start = restart(3, key, next);
+        assertThat(start).isInstanceOf(ConfigResult.Accepted.class);
+        assertThat(start.problems()).anyMatch(problem -> problem.text().contains("without that client port"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.3:1:2;127.0.0.1:3;192.0.2.3:3", "192.0.2.3:1:2;localhost:2", "127.0.0.2:1:2;127.0.0.3:2"})
+    void aServerMayUseOnePortOnTwoAddresses(String line) throws IOException {
+        assertThat(config(restart(3, "", joined(line))).listen().clientAddress())
+                .isNotNull();
+    }
+
+    private Ensemble joined(String line) throws IOException {
+        return MemberChange.apply(BEFORE, new Reconfig("server.3=" + line, null, null, -1), VERSION, rules(""));
+    }
+
     @Test
     void aCommittedFaultDoesNotBlockOtherChanges() throws IOException {
         Ensemble faulty = EnsembleText.read(TWO + "server.3=127.0.0.1:1:2|127.0.0.2:1:2;3");
