@@ -2,6 +2,7 @@ package io.paddock.server.remote;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.paddock.common.protocol.AdminRequest;
+import io.paddock.server.admin.status.StatusParser;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,6 +110,9 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         Set<String> problems = new LinkedHashSet<>();
         for (AdminRoute route : routes) {
             try {
+                if (target != null && route instanceof HttpRoute http && http.exposesPassword()) {
+                    requireAdminServer(http);
+                }
                 if (checksTarget) {
                     target.check(query(route, "configuration"));
                 }
@@ -120,6 +124,17 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         throw new IOException(problems.stream()
                 .reduce((first, next) -> first + (first.endsWith(".") ? " " : ". ") + next)
                 .orElseThrow());
+    }
+
+    /** A tunnel may forward only the client port. The announced admin port then leads to some other program on this machine. */
+    private void requireAdminServer(HttpRoute route) throws IOException {
+        Map<String, Object> reached = query(route, "configuration");
+        if (reached.containsKey("server_id")) {
+            target.check(reached);
+        } else if (!StatusParser.serverStats(reached).isRunning()) {
+            throw new AdminRoute.Unusable(
+                    route.url() + " got no password, because it does not respond like an AdminServer.", null);
+        }
     }
 
     private InputStream bodyOf(AdminRoute.Response response, String command) throws IOException {

@@ -34,6 +34,14 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
         return new HttpRoute(url, settings, isLocal, url.getScheme().equals("https") || !needsTls);
     }
 
+    /** Whether a password goes unencrypted, although the user has asked for TLS. */
+    boolean exposesPassword() {
+        return sendsPassword
+                && settings.hasPassword()
+                && settings.wantsTls()
+                && url.getScheme().equals("http");
+    }
+
     @Override
     public AdminRoute anonymous() {
         return new HttpRoute(url, settings, isLocal, false);
