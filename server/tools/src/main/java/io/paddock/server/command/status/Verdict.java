@@ -187,6 +187,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         }
         if (ensemble != null && row.id() != null && ensemble.peer(row.id()) == null) {
             problems.add(name + " is not a member of the ensemble.");
+        } else if (ensemble != null && row.role() == Role.OBSERVER && ensemble.isVoter(member.id())) {
+            problems.add(name + " is listed as a voter, but runs as an observer. Check its server.N lines.");
         }
         if (member.isDrained()) {
             problems.add(

@@ -26,6 +26,7 @@ class VerdictTest {
             LEADER FOLLOWER FOLLOWER FOLLOWER UNKNOWN  |                        | WARNING  | At least 1 more voter may fail.
             LEADER FOLLOWER UNREACHABLE                |                        | WARNING  | Whether another server may fail is unknown.
             LEADER FOLLOWER FOLLOWER                   | group.1=1:2:3 weight.2=3 | OK     | The quorum depends on server 2.
+            LEADER FOLLOWER OBSERVER                   |                        | WARNING  | 2 of 3 voters are in sync.
             LEADER DOWN                                |                        | WARNING  | 1 of 2 voters is in sync. No further server may fail.
             NOT_SERVING DOWN UNREACHABLE               |                        | CRITICAL | There is no quorum. 1 of 3 voters is running.
             READ_ONLY DOWN DOWN                        |                        | CRITICAL | There is no quorum.
