@@ -42,9 +42,13 @@ public final class MemberComparison {
                     "The servers list different voters: " + voters
                             + ". Only the leader's list counts. If you are changing the server.N lines, finish the rolling restart, the leader last.");
         }
+        // An observer master does not tell its observers who leads, so they can name the previous leader.
         String leaders = differences(
                 members,
-                peer -> peer.view() == null ? null : "leader " + peer.view().leader());
+                peer -> peer.view() == null
+                                || peer.view().master() != peer.view().leader()
+                        ? null
+                        : "leader " + peer.view().leader());
         if (leaders != null) {
             problems.add("The servers name different leaders: " + leaders
                     + ". Unless an election has just ended, they do not share their data.");

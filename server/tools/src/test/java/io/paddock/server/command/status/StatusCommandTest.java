@@ -103,6 +103,15 @@ class StatusCommandTest {
     }
 
     @Test
+    void anObserverOfAnObserverMasterMayNameThePreviousLeader() throws Exception {
+        first.responds("peer", "Leader: 1\n" + member(1, 2));
+        second.responds("peer", "Leader: 1\n" + member(2, 2));
+        third.plays("observer", 1, "Leader: 7\nObserver master: 2\n" + member(3, 2));
+
+        assertThat(status(first)).contains("HEALTHY");
+    }
+
+    @Test
     void aSlowServerIsAskedAgainBeforeAnOutageIsReported() throws Exception {
         first.ignoresOnce("srvr");
 
