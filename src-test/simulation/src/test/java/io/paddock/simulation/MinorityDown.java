@@ -41,7 +41,8 @@ final class MinorityDown {
             simulation.expect(
                     "L10",
                     limitMs,
-                    () -> running.stream().anyMatch(server -> leads(server, running)),
+                    // A reconfig request that was still in flight can make the stopped servers necessary.
+                    () -> running.stream().anyMatch(server -> leads(server, running)) || !areQuorum(running),
                     running + " have no leader");
         }
         for (SimPeer server : stopped) {
@@ -74,9 +75,12 @@ final class MinorityDown {
 
     /** Whether these are a quorum of every configuration that any server knows, and discovery does not need all voters. */
     private boolean suffice(List<SimPeer> running) {
+        return areQuorum(running) && servers.stream().noneMatch(SimPeer::needsAllVoters);
+    }
+
+    private boolean areQuorum(List<SimPeer> running) {
         List<Long> sids = running.stream().map(SimPeer::sid).toList();
-        return servers.stream()
-                .allMatch(server -> server.quorums().isQuorum(sids::contains) && !server.needsAllVoters());
+        return servers.stream().allMatch(server -> server.quorums().isQuorum(sids::contains));
     }
 
     private boolean leads(SimPeer leader, List<SimPeer> running) {

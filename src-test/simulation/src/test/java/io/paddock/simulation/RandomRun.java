@@ -196,6 +196,10 @@ final class RandomRun {
             }
         }
         faults.heal();
+        // The time limits count from the end of the last fault.
+        while (peers.stream().anyMatch(peer -> peer.storage().waitsForDisk())) {
+            simulation.run(100);
+        }
     }
 
     Simulation simulation() {

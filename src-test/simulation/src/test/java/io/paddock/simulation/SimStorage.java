@@ -44,6 +44,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32;
 
 /** What the log thread of a peer does: production files on a simulated disk, one batch after the other. */
 final class SimStorage {
@@ -308,9 +309,9 @@ final class SimStorage {
     void loseEndOfLog() {
         try {
             List<LogFile> logs = LogFile.list(disk, DIRECTORY);
-            ByteBuffer mark = disk.durableCopy().tryRead(DIRECTORY.resolve(FsyncMark.NAME), 0, 2 * Long.BYTES);
+            ByteBuffer mark = disk.durableCopy().tryRead(DIRECTORY.resolve(FsyncMark.NAME), 0, 5 * Long.BYTES);
             LogFile newest = logs.isEmpty() ? null : logs.get(logs.size() - 1);
-            if (newest != null && mark != null && mark.getLong(0) == newest.zxid()) {
+            if (newest != null && mark != null && isIntact(mark) && mark.getLong(0) == newest.zxid()) {
                 long markedBytes = Math.min(mark.getLong(Long.BYTES), disk.size(newest.path()));
                 if (markedBytes > LogFormat.HEADER_BYTES) {
                     disk.zeroFrom(newest.path(), (int) luck.between(LogFormat.HEADER_BYTES, markedBytes - 1));
@@ -319,6 +320,13 @@ final class SimStorage {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A mark that a power failure has torn covers nothing. */
+    private static boolean isIntact(ByteBuffer mark) {
+        CRC32 crc = new CRC32();
+        crc.update(mark.slice(0, 4 * Long.BYTES));
+        return crc.getValue() == mark.getLong(4 * Long.BYTES);
     }
 
     /** The files look like a copy that took the mark after the server had begun another log. */
@@ -481,6 +489,11 @@ final class SimStorage {
      */
     void fsyncTakes(long ms) {
         fsyncMs = ms;
+    }
+
+    /** Whether a batch still has slow fsyncs to wait for. It keeps their cost when the disk becomes fast again. */
+    boolean waitsForDisk() {
+        return waitsForDisk;
     }
 
     // Tasks.
