@@ -1,10 +1,12 @@
 package io.paddock.server.remote;
 
 import io.paddock.server.admin.status.PeerReport;
+import io.paddock.server.ensemble.Ensemble;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,7 +39,7 @@ public final class MemberComparison {
                 peer -> peer.members() == null
                         ? null
                         : new TreeSet<>(peer.members().voters()));
-        if (voters != null) {
+        if (voters != null && !quorumsOverlap(members)) {
             problems.add(
                     "The servers list different voters: " + voters
                             + ". Only the leader's list counts. If you are changing the server.N lines, finish the rolling restart, the leader last.");
@@ -54,6 +56,19 @@ public final class MemberComparison {
                     + ". Unless an election has just ended, they do not share their data.");
         }
         return problems;
+    }
+
+    /** True during an ordinary rolling change of one voter, in which scripts wait for HEALTHY between the restarts. */
+    private static boolean quorumsOverlap(List<Member> members) {
+        Set<Ensemble> lists = group(
+                        members,
+                        member -> member.report().hasLeader() ? member.peer().members() : null)
+                .keySet();
+        try {
+            return lists.stream().allMatch(list -> lists.stream().allMatch(list::sharesQuorumsWith));
+        } catch (IllegalArgumentException tooManyVoters) {
+            return false;
+        }
     }
 
     /** Returns null if all servers that report the value agree. */

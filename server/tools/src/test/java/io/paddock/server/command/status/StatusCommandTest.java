@@ -198,6 +198,15 @@ class StatusCommandTest {
     }
 
     @Test
+    void aRollingChangeOfOneVoterStaysHealthy() throws Exception {
+        first.plays("leader", 12, member(1, 3));
+        second.plays("follower", 12, member(2, 2));
+        third.plays("follower", 12, member(3, 3));
+
+        assertThat(status(first)).contains("HEALTHY");
+    }
+
+    @Test
     void aRecoveryWithOneVoterPointsToItsLastStep() throws Exception {
         first.plays("leader", 12, member(1, 1) + history(12, 10));
         second.plays("observer", 12, member(2, 1) + history(12, 10));
