@@ -21,6 +21,7 @@ import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.admin.ServerView.SubtreeView;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +56,9 @@ final class ConsoleSession implements TreeClient.Listener {
 
     /** {@code user:password} of the last digest login, for the requests to other servers; or null. It goes with this object. */
     private byte[] password;
+
+    /** Set by a digest login without a colon. Its text may be a password, and becomes a user name as a whole. */
+    private boolean hidesUserNames;
 
     /** @param onEnd called once, when there is neither session nor page */
     ConsoleSession(
@@ -116,7 +120,10 @@ final class ConsoleSession implements TreeClient.Listener {
     }
 
     private List<String> who() {
-        return identities.stream().map(one -> one.scheme() + ":" + one.id()).toList();
+        return identities.stream()
+                .map(one -> one.scheme() + ":"
+                        + (hidesUserNames && one.scheme().equals("digest") ? "(name hidden)" : one.id()))
+                .toList();
     }
 
     void end(String reason) {
@@ -230,6 +237,7 @@ final class ConsoleSession implements TreeClient.Listener {
 
     /** Gives the session an identity, as any client does. Returns its identities. */
     CompletableFuture<List<String>> logIn(String scheme, byte[] credential) {
+        hidesUserNames |= scheme.equals("digest") && !new String(credential, StandardCharsets.ISO_8859_1).contains(":");
         return tree.ask(new Auth(0, scheme, credential))
                 .thenCompose(accepted -> tree.ask(new WhoAmI()))
                 .thenApply(reply -> {

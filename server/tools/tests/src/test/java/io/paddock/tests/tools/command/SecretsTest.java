@@ -324,9 +324,7 @@ class SecretsTest {
             assertThat(written.get("console export?path=/app" + sid)).contains("NO_AUTH");
             assertThat(console(api, token, "login", "super:sesame-wrong")).isNotEqualTo(200);
             assertThat(console(api, token, "login", "super:sesame-super")).isEqualTo(200);
-            // Text without a colon is a user name. As with whoAmI, its sender gets it back, but no report may show it.
-            console(api, token, "login?scheme=digest", "sesame-bare");
-            written.remove("console login?scheme=digest");
+            assertThat(console(api, token, "login", "sesame-bare")).isEqualTo(200);
             String id = "?id=0x" + Long.toHexString(client.session().id());
             String path = "?path=/app" + sid;
             for (String request : List.of(
