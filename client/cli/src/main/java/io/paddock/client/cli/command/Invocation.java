@@ -48,6 +48,11 @@ public final class Invocation {
         this.interactive = interactive;
     }
 
+    /** See {@link Invoker#isInteractive}. */
+    public boolean isInteractive() {
+        return interactive;
+    }
+
     public CommandSpec spec() {
         return spec;
     }

@@ -95,28 +95,26 @@ public final class Invoker {
 
     /** The messages repeat no argument, because it may be a part of a password. */
     private static void rejectUnusedWords(CommandSpec spec, CommandLine parsed) throws UsageFailure {
-        String usage = "Usage: " + spec.usage();
-        int wordsMax = spec.wordsNeeded() + spec.wordsOptional();
-        if (parsed.getArgList().size() - 1 > wordsMax) {
-            throw new UsageFailure(
-                    "Too many arguments, so " + spec.name() + " did not run."
-                            + (wordsMax == 0 ? "" : " Put quotes around an argument that contains spaces."),
-                    usage);
+        if (parsed.getArgList().size() - 1 > spec.wordsNeeded() + spec.wordsOptional()) {
+            throw UsageFailure.tooManyArguments(spec);
         }
         for (Option option : parsed.getOptions()) {
             if (option.hasArg() && parsed.getOptionValues(option).length > 1) {
                 throw new UsageFailure(
-                        OptionTable.head(option) + " is allowed only once, so " + spec.name() + " did not run.", usage);
+                        OptionTable.head(option) + " is allowed only once, so " + spec.name() + " did not run.",
+                        "Usage: " + spec.usage());
             }
         }
     }
 
-    private static CommandLine parse(CommandSpec spec, List<String> words) throws CommandFailure {
+    private CommandLine parse(CommandSpec spec, List<String> words) throws CommandFailure {
         try {
             // What needs no session is about the shell itself, and there even -1 is a word to ZooKeeper's.
             boolean wordsOnly = spec.needsNoSession() || spec.takesAnyWord();
             return DefaultParser.builder()
                     .setAllowPartialMatching(false)
+                    // By default, the library removes a second pair of quotes from an option's value.
+                    .setStripLeadingAndTrailingQuotes(interactive ? Boolean.FALSE : null)
                     .get()
                     .parse(
                             spec.parserOptions(true),

@@ -33,7 +33,7 @@ final class PathAdvice {
     /** Returns null if the corrected path would fail too. */
     static String hint(Invocation call, PathCheck.Misspelled failure) {
         boolean usable = call.spec().name().equals("create") || exists(call.client(), failure.corrected());
-        return usable ? "Try " + TypedWord.quote(failure.corrected()) : null;
+        return usable && !failure.corrected().isEmpty() ? "Try " + TypedWord.quote(failure.corrected()) : null;
     }
 
     private static String missingRoot(Client client) {

@@ -19,6 +19,14 @@ public final class UsageFailure extends CommandFailure {
         super(text(spec), "help " + spec.name() + " shows the options.");
     }
 
+    public static UsageFailure tooManyArguments(CommandSpec spec) {
+        boolean takesArguments = spec.wordsNeeded() + spec.wordsOptional() > 0;
+        return new UsageFailure(
+                "Too many arguments, so " + spec.name() + " did not run."
+                        + (takesArguments ? " Put quotes around an argument that contains spaces." : ""),
+                "Usage: " + spec.usage());
+    }
+
     private static String text(CommandSpec spec) {
         return WITH_TABLE.contains(spec.name()) ? spec.usage() + "\n" + OptionTable.of(spec.options()) : spec.usage();
     }

@@ -47,7 +47,11 @@ public record TypedWord(String raw, String value, State state) {
         int end = endOfWord(text, at);
         String rest = text.substring(at + 1, end);
         // Completion closes the quote of a partial path, and the user types on after it.
-        boolean continuesPath = text.charAt(start + 1) == '/' && rest.chars().noneMatch(TypedWord::isQuote);
+        boolean isPath = text.charAt(start + 1) == '/';
+        if (isPath && text.charAt(at - 1) == '/' && rest.endsWith(String.valueOf(quote))) {
+            rest = rest.substring(0, rest.length() - 1); // The user opened the quote, and closes it too.
+        }
+        boolean continuesPath = isPath && rest.chars().noneMatch(TypedWord::isQuote);
         State state = rest.isEmpty() || continuesPath ? State.COMPLETE : State.AMBIGUOUS;
         return new TypedWord(text.substring(start, end), value + rest, state);
     }

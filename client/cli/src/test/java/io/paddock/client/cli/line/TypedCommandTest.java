@@ -27,7 +27,15 @@ class TypedCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"set /a \"{\"k\":1}\"", "set /a 'it's'", "set /a \"k\":1", "set \"/a\"\"b\""})
+    @ValueSource(
+            strings = {
+                "set /a \"{\"k\":1}\"",
+                "set /a 'it's'",
+                "delete '/it's'",
+                "delete '/a/'b''",
+                "set /a \"k\":1",
+                "set \"/a\"\"b\""
+            })
     void textAfterAClosingQuoteIsAnError(String line) {
         assertThat(TypedCommand.last(line).isWellFormed()).isFalse();
         assertThat(TypedCommand.last(line).isOpen()).isFalse();

@@ -55,6 +55,9 @@ class PromptTest {
         for (String typed : List.of(
                 "deleteall /extra/my node",
                 "redo 0",
+                "ls /extra/my node",
+                "get /extra/my node",
+                "stat /extra/my node",
                 "delete /extra/my node",
                 "set /extra/my two words",
                 "setAcl /extra/my world:anyone:r ip:10.0.0.1:a",
@@ -91,12 +94,21 @@ class PromptTest {
     }
 
     @Test
+    void anOptionKeepsTheQuotesInsideItsValue() throws Exception {
+        open("", "/option/x", "/option/\"x\"");
+        assertThat(enter("find /option --name '\"x\"'")).hasLineCount(2).endsWith("/option/\"x\"\n");
+    }
+
+    @Test
     void enterAcceptsWhatTabHasCompleted() throws Exception {
         open("", "/tab/a b/child/leaf", "/tab/it's \"x\" y/quoted", "/tab/my node/first", "/tab/my node2/second");
         assertThat(enter("ls /zoo\t")).contains("[config, quota]");
         assertThat(enter("ls /tab/a\t")).contains("[child]");
         assertThat(enter("ls /tab/a\tch\t")).contains("[leaf]");
         assertThat(enter("ls '/tab/a \tchild")).contains("[leaf]");
+        assertThat(enter("ls \"/tab/a \tchild\"")).contains("[leaf]");
+        // Ctrl-B moves the cursor before the closing quote.
+        assertThat(enter("ls \"/tab/a\"\u0002\t")).contains("[child]");
         assertThat(enter("ls /tab/i\t")).contains("[quoted]");
         assertThat(enter("ls /tab/m\t")).contains("[first]");
         assertThat(enter("ls /tab/m\t2")).contains("[second]");
@@ -116,6 +128,7 @@ class PromptTest {
         assertThat(enter("cd /advice")).endsWith("help lists the commands.\n");
         assertThat(enter("get /advice/x/y/z")).endsWith("\nls /advice lists the existing znodes.\n");
         assertThat(enter("get advice")).endsWith("Try /advice\n");
+        assertThat(enter("create //")).doesNotContain("Try");
         assertThat(enter("get absent")).doesNotContain("/absent");
         assertThat(enter("delete '/advice/a b'")).contains("deleteall \"/advice/a b\" deletes");
         assertThat(enter("create /advice/x/y/z")).contains("create -p", "ls /advice lists");
@@ -151,6 +164,7 @@ class PromptTest {
                 "ls /script/",
                 "rmr /script",
                 "addauth digest bob:sesame",
+                "stat /script any",
                 "history");
         StringBuilder raw = new StringBuilder();
         for (String typed : lines) {
@@ -161,7 +175,10 @@ class PromptTest {
             assertThat(output)
                     .startsWith("two\n{\\\nopen\n")
                     .contains(
-                            "Path must not end with /", "ZooKeeper -server host:port", "8 - addauth digest bob:sesame")
+                            "numChildren = 0",
+                            "Path must not end with /",
+                            "ZooKeeper -server host:port",
+                            "8 - addauth digest bob:sesame")
                     .doesNotContain("Did you mean");
         }
     }
