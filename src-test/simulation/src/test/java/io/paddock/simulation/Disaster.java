@@ -204,6 +204,11 @@ final class Disaster {
                 == Zxid.of(epoch, 0);
     }
 
+    /** Whether the history that the operator has chosen last has any commit. */
+    boolean hasAcknowledgedWrites() {
+        return witness.committed() != origin;
+    }
+
     boolean isRecovered(SimPeer peer) {
         return !witness.isGivenUp(peer.durable());
     }

@@ -3,6 +3,7 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.storage.recovery.QuorumRecovery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -159,7 +160,30 @@ class RecoverySeedsTest {
                 .max(Comparator.comparing(SimPeer::currentEpochOnDisk))
                 .orElseThrow();
         List<Ensemble> recorded = newest.storage().recordedLists();
-        restartWith(newest, recorded.get(recorded.size() - 1));
+        Ensemble last = recorded.get(recorded.size() - 1);
+        List<Long> withData = peers.stream()
+                .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())
+                .map(SimPeer::sid)
+                .toList();
+        // Between two lists, the voters of one may be observers in the other.
+        Ensemble list = recorded.size() == 1
+                ? last
+                : QuorumRecovery.members(last.peers(), withData, false, 0).withVersion(last.version());
+        restartWith(newest, list);
+        boolean hasQuorum = list.isQuorum(withData::contains)
+                && recorded.stream().noneMatch(each -> each.isQuorum(sid -> !withData.contains(sid)));
+        if (!hasQuorum && !newest.replica().participation().offersSnapshot()) {
+            // The abandoned recovery has taken the unused copies during the first election, so the quorum is lost
+            // again.
+            assertThat(disaster.hasAcknowledgedWrites()).isFalse();
+            newest.crash();
+            disaster.recover(
+                    newest,
+                    last.voters().contains(newest.sid()) ? last.voters() : withData,
+                    List.of(),
+                    Disaster.NO_CRASH);
+            newest.boot();
+        }
         for (SimPeer peer : peers) {
             if (peer != newest) {
                 disaster.join(peer, newest, true, luck.below(30));
