@@ -36,6 +36,11 @@ class RecoverySeedsTest {
         runSeeds(true);
     }
 
+    @Test
+    void aServerThatCrashedBetweenALeadersSnapshotAndItsEpochIsNoUnusedCopy() throws IOException {
+        run(801_075, true);
+    }
+
     private void runSeeds(boolean withMistakes) {
         long first = Long.getLong("recovery.seed", 1);
         List<AssertionError> failures = new ArrayList<>();

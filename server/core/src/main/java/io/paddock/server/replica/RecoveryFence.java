@@ -141,7 +141,7 @@ final class RecoveryFence {
     private boolean mayBeReplacedBy(RecoveryId theirs, EnsembleRole role) {
         boolean isIdle = history.isSuperseded() || (role instanceof Looking && history.atRest());
         return isIdle
-                ? history.recovery().yieldsTo(theirs, history.currentEpoch())
+                ? history.recovery().yieldsTo(theirs, history.acceptedEpoch())
                 : theirs.follows(history.recovery());
     }
 

@@ -54,8 +54,11 @@ public record RecoveryId(long epoch, long stamp) {
         return parent() == 0 || parent() == other.parent() || parent() == other.fingerprint();
     }
 
-    /** Whether a server with this recovery and that current epoch may take the other's data without an operator. A mere copy loses nothing. */
-    public boolean yieldsTo(RecoveryId other, long currentEpoch) {
-        return other.follows(this) || (other.epoch > epoch && currentEpoch == epoch && sharesPastWith(other));
+    /**
+     * Whether a server with this recovery may take the other's data without an operator. A mere copy loses nothing. The current epoch cannot identify one,
+     * because a crash may leave it behind a leader's snapshot.
+     */
+    public boolean yieldsTo(RecoveryId other, long acceptedEpoch) {
+        return other.follows(this) || (other.epoch > epoch && acceptedEpoch == epoch && sharesPastWith(other));
     }
 }

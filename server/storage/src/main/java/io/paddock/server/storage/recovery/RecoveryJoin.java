@@ -1,5 +1,6 @@
 package io.paddock.server.storage.recovery;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
@@ -79,10 +80,11 @@ public final class RecoveryJoin {
             return Effect.ABANDONS_RECOVERY;
         } else if (state == null
                 || own.isSame(theirs)
-                || (theirs.epoch() > epochs.accepted() && own.yieldsTo(theirs, epochs.current()))) {
+                || (theirs.epoch() > epochs.accepted() && own.yieldsTo(theirs, epochs.accepted()))) {
             return Effect.KEEPS_DATA;
         }
-        boolean isUnused = own.exists() && !own.hasServed(epochs.current()) && own.sharesPastWith(theirs);
+        long dataEpoch = Math.max(epochs.current(), Zxid.epoch(state.lastZxid()));
+        boolean isUnused = own.exists() && !own.hasServed(dataEpoch) && own.sharesPastWith(theirs);
         return isUnused && hasLeader && theirs.exists() ? Effect.ABANDONS_RECOVERY : Effect.DISCARDS_WRITES;
     }
 
