@@ -80,7 +80,7 @@ class DraftedPolicyTest {
         eventually(
                 PATIENCE, () -> assertThat(server.ask("cons").split("sid=", -1)).hasSize(5));
 
-        String draft = paddock("access --draft", 3);
+        String draft = paddock("access --draft", 0);
         assertThat(draft)
                 .contains(
                         "\ngrant /apps x509:CN=search ",

@@ -62,6 +62,8 @@ public final class AccessCommand implements Subcommand {
     private final List<String> notes = new ArrayList<>();
 
     private final List<String> warnings = new ArrayList<>();
+    /** Warnings about a usable draft. Scripts expect the exit code 0 for it, and the report of the next step judges the installed policy. */
+    private final List<String> advice = new ArrayList<>();
 
     @Override
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
@@ -97,6 +99,7 @@ public final class AccessCommand implements Subcommand {
         }
         notes.forEach(note -> terminal.note("Note: " + note));
         warnings.forEach(terminal::warn);
+        advice.forEach(terminal::warn);
         // Clients may restore watches before they authenticate. A watch that stays without a grant has another action.
         boolean refuses = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
         return refuses || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
@@ -190,9 +193,9 @@ public final class AccessCommand implements Subcommand {
         noteMissedStarts(Stream.concat(
                 audited.stream().flatMap(app -> app.clients().stream()),
                 all(response -> response.clients("connected")).filter(client -> !applications.ignores(client))));
-        Draft policy = new Draft(audited, CurrentPolicy.of(base, warnings), znodes, started());
+        Draft policy = new Draft(audited, CurrentPolicy.of(base, advice), znodes, started());
         terminal.rawOut()
-                .writeBytes(policy.text(notes, warnings).getBytes(UTF_8)); // A policy is UTF-8 in every locale.
+                .writeBytes(policy.text(notes, warnings, advice).getBytes(UTF_8)); // A policy is UTF-8 in every locale.
         if (terminal.rawOut().checkError()) {
             throw new IOException("Cannot write the draft to standard output.");
         }

@@ -52,6 +52,7 @@ final class Draft {
     private final List<String> lines = new ArrayList<>();
     private final List<Grant> grants;
     private final Set<String> ownWarnings = new TreeSet<>();
+    private final Set<String> ownAdvice = new TreeSet<>();
 
     /** {@code started} has the clients whose start the servers have observed. */
     Draft(List<Application> applications, CurrentPolicy current, KnownZnodes znodes, Set<List<String>> started) {
@@ -96,14 +97,15 @@ final class Draft {
         at(usersBelow, grant.prefix()).addAll(owners);
     }
 
-    /** Adds its own notes and warnings to the lists, and repeats all of them as comments. */
-    String text(List<String> notes, List<String> warnings) {
+    /** Adds its own notes, warnings and advice to the lists, and repeats all of them as comments. */
+    String text(List<String> notes, List<String> warnings, List<String> advice) {
         applications.forEach(this::addApplication);
         if (applications.isEmpty()) {
             warnings.add("The servers have seen no application since their start, so the draft grants nothing.");
         }
         warnings.addAll(ownWarnings);
-        warnings.addAll(znodes.unreliableParents(grants));
+        advice.addAll(ownAdvice);
+        advice.addAll(znodes.unreliableParents(grants));
         List<String> unused = znodes.children(Path.ROOT).stream()
                 .filter(znode -> znode.lifetime() != Lifetime.MISSING)
                 .map(ZnodeFacts::path)
@@ -114,11 +116,11 @@ final class Draft {
         if (!unused.isEmpty()) {
             notes.add("No observed client uses " + String.join(", ", unused) + ". Idle applications need grants too.");
         }
-        if (!notes.isEmpty() || !warnings.isEmpty()) {
+        if (!notes.isEmpty() || !warnings.isEmpty() || !advice.isEmpty()) {
             lines.add(REMARKS);
         }
         notes.forEach(note -> lines.add("# Note: " + note));
-        warnings.forEach(warning -> lines.add("# Warning: " + warning));
+        Stream.concat(warnings.stream(), advice.stream()).forEach(warning -> lines.add("# Warning: " + warning));
         return Stream.concat(
                         keptLines().stream(),
                         lines.stream().map(line -> UNPRINTABLE.matcher(line).replaceAll("?")))
@@ -195,7 +197,7 @@ final class Draft {
         } else if (grants.size() > before
                 && znodes.is(prefix, Lifetime.EPHEMERAL)
                 && !prefix.parent().isRoot()) {
-            ownWarnings.add("The ephemeral znodes in " + prefix.parent()
+            ownAdvice.add("The ephemeral znodes in " + prefix.parent()
                     + " may get other names at the next start. If their owners are one application, use --app.");
         }
     }

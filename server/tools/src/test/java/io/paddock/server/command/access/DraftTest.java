@@ -241,7 +241,7 @@ class DraftTest {
         Set<List<String>> started =
                 sawStarts ? Set.copyOf(rows.stream().map(Row::identities).toList()) : Set.of();
         return new Draft(new Applications(List.of(apps), List.of()).of(rows), current, new KnownZnodes(znodes), started)
-                .text(notes, warnings);
+                .text(notes, warnings, new ArrayList<>());
     }
 
     private Policy policy(String... apps) {
