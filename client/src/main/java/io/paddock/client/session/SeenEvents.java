@@ -58,8 +58,8 @@ final class SeenEvents {
         told.removeIf(event -> event.zxid < lastZxid);
     }
 
-    /** The watches go on in another session. */
-    void onSessionOver() {
+    /** No replay can be complete: the watches go on in another session, or the server has dropped events. */
+    void onEventsLost() {
         missedUnknown = true;
     }
 

@@ -355,7 +355,10 @@ final class Session {
             return;
         }
         watches.onReset(nothingMissed);
-        if (code != 0) {
+        if (code == ErrorCode.NO_AUTH.code()) {
+            LOG.warn("The server's access policy has dropped watch events; the watchers get EVENTS_MISSED.");
+            watches.onEventsLost();
+        } else if (code != 0) {
             LOG.warn("The server failed to restore the watches (error {}); events will be missed.", code);
         }
     }

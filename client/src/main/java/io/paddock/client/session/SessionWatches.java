@@ -105,6 +105,10 @@ final class SessionWatches {
         return seen.lastZxid();
     }
 
+    void onEventsLost() {
+        seen.onEventsLost();
+    }
+
     void onDataSetBack() {
         seen.forget();
     }
@@ -139,7 +143,7 @@ final class SessionWatches {
     /** The session is over; watches that stay can go on in the next one. */
     void endOneShot() {
         table.clearOneShot(this::tellEnd);
-        seen.onSessionOver();
+        seen.onEventsLost();
     }
 
     void endAll() {

@@ -8,6 +8,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.protocol.WatcherEvent;
@@ -172,6 +173,11 @@ final class Tenant implements SimSocket.Client {
             WatcherEvent event = WatcherEvent.read(in);
             require(!isForeign(event.path()), "A4", "gets " + event);
             events.add(event.type() + " " + event.path());
+        } else if (header.xid() == RequestHeader.SET_WATCHES_XID) {
+            require(
+                    header.err() == ErrorCode.NO_AUTH.code() && in.remaining() == 0,
+                    "C1",
+                    "gets a malformed notice of dropped events");
         } else {
             onResponse(header, in.copyOfNext(in.remaining()));
         }

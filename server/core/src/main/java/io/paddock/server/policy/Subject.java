@@ -54,6 +54,11 @@ public final class Subject {
         return initial;
     }
 
+    /** Whether the client is restricted, and the policy has been reloaded during its connection. */
+    public boolean mayHaveLostGrants() {
+        return reloaded && !enforced().isUnrestricted();
+    }
+
     /** Whether the policy only observes a client that it could restrict. */
     public boolean isAudited() {
         return !isEnforced && !grants.isUnrestricted();

@@ -92,6 +92,7 @@ final class Handshakes {
         } else {
             services.listener().connectAdmitted(deficit);
             connection.moveTo(Connection.Phase.CONNECTING);
+            connection.requests().onZxidSeen(request.lastZxidSeen());
             unfinished.put(connection.id(), new Handshake(connection, request, WriteTracking.isAsked(request, in)));
             wakeFilter.setAwaitsSessions(true);
         }

@@ -311,6 +311,56 @@ class AccessPolicyTest {
     }
 
     @Test
+    void oneTimeWatchesSurviveRefusalsAndReconnectsDuringAMistake() {
+        client.ok(Client.create("/apps/own/leader"));
+        client.ok(watchData("/apps/own/leader"));
+        client.ok(watchData("/apps/own"));
+        policy = parse("enforce", ONLY_ADMIN);
+        List.of(delete("/apps/own/leader"), setData("/apps/own", "")).forEach(admin()::ok);
+        client.ok(new Ping());
+        long seen = client.ask(getData("/apps/own")).header().zxid();
+        List<Path> data = List.of(Path.of("/apps/own/leader"), Path.of("/apps/own"), Path.of("/other"));
+        Client again = client;
+        for (int i = 0; i < 2; i++) {
+            again = server.client().knock(seen, 5000, client.session, client.password);
+            server.settle();
+            seen = again.ok(new SetWatches(OpCode.SET_WATCHES, seen, data, List.of(), List.of(), List.of(), List.of()))
+                    .header()
+                    .zxid();
+        }
+        policy = parse("enforce", ALL);
+        again.ok(new Ping());
+
+        assertThat(again.taken()).containsExactly("NODE_DELETED /apps/own/leader", "NODE_DATA_CHANGED /apps/own");
+    }
+
+    @Test
+    void aRefusalDoesNotShowWhetherAnEventWasWithheld() {
+        long seen = client.ok(watchData("/apps/own")).header().zxid();
+        policy = parse("enforce", ONLY_ADMIN);
+        for (String changed : List.of("/other", "/apps/own")) {
+            admin().ok(setData(changed, ""));
+            assertThat(client.ask(getData("/other")).header().zxid()).isEqualTo(seen);
+        }
+    }
+
+    @Test
+    void aCacheThatHasReconnectedDuringAMistakeReconnectsAfterTheCorrection() {
+        policy = parse("enforce", "grant /apps/own " + ADMIN + " r");
+        List<Path> none = List.of();
+        SetWatches set = new SetWatches(OpCode.SET_WATCHES2, 0, none, none, none, none, List.of(Path.of("/apps/own")));
+        client.ok(set);
+        Client authenticatesLate = server.connected();
+        authenticatesLate.ok(set);
+        authenticatesLate.authenticate("super", "test");
+        policy = parse("enforce", ALL);
+        server.shard.reportHeartbeats();
+
+        assertThat(client.connection.isDisconnected()).isTrue();
+        assertThat(authenticatesLate.connection.isDisconnected()).isFalse();
+    }
+
+    @Test
     void aWriteResumesParkedWatchesToo() {
         client.ok(restore("/other"));
         policy = parse("enforce", ALL);

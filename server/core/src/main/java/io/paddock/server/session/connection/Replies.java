@@ -31,6 +31,11 @@ public final class Replies {
         out.setInt32(start + Integer.BYTES + 12, err);
     }
 
+    public static void setZxid(WireOutput out, int start, long zxid) {
+        out.setInt32(start + 2 * Integer.BYTES, (int) (zxid >>> Integer.SIZE));
+        out.setInt32(start + 3 * Integer.BYTES, (int) zxid);
+    }
+
     public static void end(WireOutput out, int start) {
         out.setInt32(start, out.size() - start - Integer.BYTES);
     }

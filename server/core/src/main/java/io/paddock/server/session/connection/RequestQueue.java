@@ -63,6 +63,7 @@ public final class RequestQueue {
     Subject subject;
 
     private boolean resumed;
+    private long seenZxid;
 
     RequestQueue(Credit credit) {
         this.credit = credit;
@@ -328,5 +329,14 @@ public final class RequestQueue {
 
     public boolean tracksWrites() {
         return tracksWrites;
+    }
+
+    /** The highest zxid of the connect request and of all responses. */
+    public long seenZxid() {
+        return seenZxid;
+    }
+
+    public void onZxidSeen(long zxid) {
+        seenZxid = Math.max(seenZxid, zxid);
     }
 }

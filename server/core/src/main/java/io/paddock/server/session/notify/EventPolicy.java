@@ -1,7 +1,12 @@
 package io.paddock.server.session.notify;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Subject;
 import io.paddock.server.session.connection.ClientGrants;
 import io.paddock.server.session.connection.Connection;
@@ -14,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies the access policy to watch events. A client cannot notice a withheld event, and would wait for ever after a mistake in the policy. So the
@@ -39,6 +45,9 @@ public final class EventPolicy {
     private static final class Backlog {
         /** A repeated event has the place of its last occurrence, so the last event of a znode is still the newest. */
         final Set<Event> events = new LinkedHashSet<>();
+
+        /** The persistent watches that were restored without a grant. Their earlier events are lost, and their caches could not read again. */
+        final Set<Path> unreadable = new LinkedHashSet<>();
 
         Subject checkedAs;
         long heapBytes;
@@ -71,8 +80,7 @@ public final class EventPolicy {
         if (clients.guard().checkEvent(client, type, path, watched)) {
             return true;
         }
-        Backlog backlog = backlogs.computeIfAbsent(watcher, first -> new Backlog());
-        backlog.checkedAs = client;
+        Backlog backlog = backlogOf(watcher, client);
         Event event = new Event(type, path);
         if (backlog.events.remove(event)) {
             backlog.events.add(event);
@@ -84,6 +92,24 @@ public final class EventPolicy {
             charge(watcher, backlog, event.heapBytes());
         }
         return false;
+    }
+
+    /** Notes the persistent watches whose znodes the client may not read. Requires a policy. */
+    void onRestored(Connection watcher, SetWatches set) {
+        Subject client = refresh(watcher);
+        Stream.concat(set.persistent().stream(), set.recursive().stream())
+                .filter(path -> !client.enforced().allows(Action.READ, path))
+                .forEach(path -> {
+                    if (backlogOf(watcher, client).unreadable.add(path)) {
+                        limit.charge(watcher, (long) EVENT_BYTES + path.length());
+                    }
+                });
+    }
+
+    private Backlog backlogOf(Connection watcher, Subject client) {
+        Backlog backlog = backlogs.computeIfAbsent(watcher, first -> new Backlog());
+        backlog.checkedAs = client;
+        return backlog;
     }
 
     /** Sends the kept events that the client may have by now. They must precede every response that shows their changes. */
@@ -101,8 +127,15 @@ public final class EventPolicy {
         }
         Subject earlier = backlog.checkedAs;
         backlog.checkedAs = client;
-        backlog.mustReconnect |= backlog.hasDropped && client.readsMoreThanUnder(earlier);
+        backlog.mustReconnect |=
+                (backlog.hasDropped || !backlog.unreadable.isEmpty()) && client.readsMoreThanUnder(earlier);
         if (!client.enforced().isSameAs(earlier.enforced())) {
+            for (Path path : List.copyOf(backlog.unreadable)) {
+                if (client.enforced().allows(Action.READ, path)) {
+                    backlog.unreadable.remove(path);
+                    limit.charge(watcher, -((long) EVENT_BYTES + path.length()));
+                }
+            }
             for (Iterator<Event> kept = backlog.events.iterator(); kept.hasNext(); ) {
                 Event event = kept.next();
                 if (client.enforced().allowsEvent(event.type, event.path)) {
@@ -126,10 +159,25 @@ public final class EventPolicy {
         backlogs.forEach((watcher, backlog) -> {
             refresh(watcher);
             if (backlog.mustReconnect) {
+                announceLoss(watcher);
                 incomplete.add(watcher);
             }
         });
         return incomplete;
+    }
+
+    /** Paddock's client would take its next server's replay for complete (client protocol, section 5.7). Other clients expect no such frame. */
+    private void announceLoss(Connection watcher) {
+        if (watcher.requests().tracksWrites()) {
+            WireOutput out = outbox.of(watcher).buffer();
+            Replies.end(
+                    out,
+                    Replies.begin(
+                            out,
+                            RequestHeader.SET_WATCHES_XID,
+                            watcher.requests().seenZxid(),
+                            ErrorCode.NO_AUTH.code()));
+        }
     }
 
     public boolean hasBacklogs() {

@@ -212,6 +212,9 @@ public final class WatchRequests {
         }
         set.persistent().forEach(path -> watches.add(path, connection, WatchKind.PERSISTENT));
         set.recursive().forEach(path -> watches.add(path, connection, WatchKind.RECURSIVE));
+        if (!grants.isUnrestricted()) {
+            eventPolicy.onRestored(connection, set);
+        }
         return complete;
     }
 
@@ -233,6 +236,13 @@ public final class WatchRequests {
     /** Sends the events that the policy has withheld and now allows. Call between two responses. Needs no tree. */
     public void releaseEvents(Connection connection) {
         eventPolicy.release(connection);
+    }
+
+    /** Whether a watch may lack its grant. The client can observe the result, so it must not depend on whether an event has occurred. */
+    public boolean mayLackGrant(Connection connection) {
+        return clients.guard() != null
+                && (parked.containsKey(connection)
+                        || clients.subject(connection).mayHaveLostGrants());
     }
 
     /** Needs no tree. */

@@ -255,6 +255,10 @@ public final class Responder {
         } else if (decision == null) {
             audit.onRead(request, out.array(), bodyStart, out.size());
         }
+        if (keepsSeenZxid(request, err)) {
+            zxid = Math.min(zxid, request.connection().requests().seenZxid());
+            Replies.setZxid(out, start, zxid);
+        }
         int bytes = (int) (output.length() - before) - Integer.BYTES;
         out.setInt32(start, bytes);
         Path path = request.body() instanceof Exists exists ? exists.path() : RequestPath.of(request.body());
@@ -276,6 +280,20 @@ public final class Responder {
         int err = request.connection().errorCode(watches.restoreRefusal().code());
         Replies.end(out, Replies.begin(out, request.xid(), set.relativeZxid(), err));
         request.connection().link().lingerOnClose();
+    }
+
+    /**
+     * After a reconnect, a client gets the events since the last zxid that it has seen. So a response that shows no znode must not move that zxid past
+     * the events that the access policy withholds.
+     */
+    private boolean keepsSeenZxid(Request request, ErrorCode err) {
+        ClientRequest body = request.body();
+        boolean showsNoZnode = err == ErrorCode.NO_AUTH
+                ? body != null && !policy.grantsOf(request).allows(body)
+                : request.type() == OpCode.PING || body instanceof SetWatches;
+        return showsNoZnode
+                && request.connection().requests().seenZxid() > 0
+                && watches.mayLackGrant(request.connection());
     }
 
     private long zxidOf(Request.Decision decision, DeferredRead.Result found) {
@@ -344,6 +362,7 @@ public final class Responder {
         long nowNanos = clock.nanos();
         long latencyMs = (nowNanos - request.receivedNanos()) / 1_000_000;
         request.connection().stats().answered(request.type(), request.xid(), zxid, clock.nowMs(nowNanos), latencyMs);
+        request.connection().requests().onZxidSeen(zxid);
         meter.answered(request.type(), latencyMs, bytes);
         if (request.isWrite()) {
             request.connection()

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.AccessList;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.WatchEvent;
+import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,6 +121,36 @@ class AccessTest {
         install("", "reload failed", 0, 1);
 
         assertThat(policyIn(paddock("access --draft"))).startsWith(kept);
+    }
+
+    @Test
+    void aMissingParentFailsTheReportButNotTheDraft() throws Exception {
+        String policy = "mode audit\ngrant /apps/a ip:10.0.0.1 cdrw\ngrant /b ip:127.0.0.1 cdrw\nend\n";
+        start(policy, policy);
+        try (Client client = Client.builder("127.0.0.1:" + ports.get(0)).open()) {
+            client.blocking().create(NewNode.persistent("/b"));
+        }
+
+        assertThat(paddock("access --draft")).startsWith("0 ").contains("\nWarning: /apps does not exist");
+        assertThat(paddock("access")).startsWith("3 ").contains("allows everything", "/apps does not exist");
+    }
+
+    @Test
+    void aWatcherLearnsOfDroppedEventsAfterACorrection() throws Exception {
+        String typo = "mode enforce\ngrant /onw ip:127.0.0.1 r\nend\n";
+        start(typo, typo);
+        String address = "127.0.0.1:" + ports.get(0);
+        List<WatchEvent.Kind> events = new CopyOnWriteArrayList<>();
+        try (Client client = Client.builder(address).open();
+                Client admin =
+                        Client.builder(address).auth("digest", "super:power").open()) {
+            client.blocking().addWatch("/", AddWatchMode.PERSISTENT_RECURSIVE, event -> events.add(event.kind()));
+            admin.blocking().create(NewNode.persistent("/own"));
+            client.blocking().exists("/"); // A replay would now begin after the dropped event.
+            install(typo.replace("onw", "own"), "policy: enforce", 0);
+
+            Eventually.eventually(PATIENCE, () -> assertThat(events).contains(WatchEvent.Kind.EVENTS_MISSED));
+        }
     }
 
     /** Omits the exit code and standard error. */
