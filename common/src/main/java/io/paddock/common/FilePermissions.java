@@ -1,6 +1,7 @@
 package io.paddock.common;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -20,11 +21,13 @@ import java.util.Set;
 /** Gives a new file the permissions of an existing file. Not public API. */
 public final class FilePermissions {
 
+    private static final Path SETFACL = Path.of("/usr/bin/setfacl");
+
     private FilePermissions() {}
 
     /**
-     * Creates and opens an empty file with the mode and the ACL of the model, and with its owner and group as far as this user may assign them. The
-     * model should be small, because this copies it. Like any new file, the file inherits its directory's default ACL if the model has no ACL.
+     * Creates and opens an empty file with the mode and the ACL of the model, and with its owner and group as far as this user may assign them. This
+     * briefly needs the space for a copy of the model.
      */
     public static FileChannel createLike(Path model, Path file) throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -46,6 +49,9 @@ public final class FilePermissions {
         Path copy = directory.resolve(file.getFileName());
         FileChannel channel = null;
         try {
+            if (groupHasMoreThanOthers(wanted)) {
+                removeDefaultAcl(directory);
+            }
             copy(model, copy);
             PosixFileAttributeView view =
                     Files.getFileAttributeView(copy, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
@@ -64,6 +70,26 @@ public final class FilePermissions {
             BusyFiles.deleteIfExists(copy);
             BusyFiles.deleteIfExists(directory);
             throw e;
+        }
+    }
+
+    /** The group's bits limit every named entry of an ACL, so only then can an inherited entry give somebody more access. */
+    private static boolean groupHasMoreThanOthers(PosixFileAttributes attributes) {
+        return PosixFilePermissions.toString(attributes.permissions()).matches("...r..-..|....w..-.");
+    }
+
+    /** The copy of a file without an ACL would inherit the default ACL. Java cannot remove that, so this needs the program that sets it. */
+    private static void removeDefaultAcl(Path directory) {
+        if (!Files.isExecutable(SETFACL)) {
+            return;
+        }
+        ProcessBuilder setfacl =
+                new ProcessBuilder(SETFACL.toString(), "-k", directory.toString()).redirectErrorStream(true);
+        try (InputStream output = setfacl.start().getInputStream()) {
+            output.readAllBytes(); // Waits for its end. It fails on a file system without ACLs, where nothing is
+            // inherited.
+        } catch (IOException cannotStart) {
+            // A server that may not start programs must still be able to save its members.
         }
     }
 

@@ -54,6 +54,18 @@ class DurableFilesTest {
         assertThat(directory.toFile().list()).containsExactly("zoo.cfg");
     }
 
+    @Test
+    void theDefaultAclOfItsDirectoryDoesNotOpenAReplacedFile() throws IOException {
+        Path file = Files.writeString(directory.resolve("zoo.cfg"), "a password");
+        assumeTrue(
+                shell("chmod 640 zoo.cfg && /usr/bin/setfacl -dm u:$(id -u):r .")
+                        .isEmpty(),
+                "needs setfacl and POSIX ACLs");
+        String before = shell("getfacl . zoo.cfg");
+        DurableFiles.replace(file, NEW);
+        assertThat(shell("getfacl . zoo.cfg")).isEqualTo(before);
+    }
+
     private String shell(String command) throws IOException {
         Process process = new ProcessBuilder("sh", "-c", command)
                 .directory(directory.toFile())
