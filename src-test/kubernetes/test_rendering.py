@@ -7,7 +7,9 @@ import re
 import shutil
 import subprocess
 import tempfile
+import threading
 import unittest
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import yaml
@@ -53,6 +55,27 @@ EVERYTHING = {
 
 class Refused(Exception):
     """helm failed. The message is its error output."""
+
+
+class EmptyCluster(BaseHTTPRequestHandler):
+    """Answers the chart's lookups as the API server of an empty namespace does."""
+
+    def do_GET(self):
+        kinds = ("Pod", "PersistentVolumeClaim", "StatefulSet")
+        answer = {
+            "v1": {"resources": [{"name": f"{kind.lower()}s", "kind": kind, "namespaced": True} for kind in kinds]},
+            "persistentvolumeclaims": {"apiVersion": "v1", "kind": "PersistentVolumeClaimList", "items": []},
+            "version": {"major": "1", "minor": "34", "gitVersion": "v1.34.0"},
+            "api": {"versions": ["v1"]},
+            "apis": {"groups": []},
+        }.get(self.path.split("?")[0].split("/")[-1])
+        self.send_response(200 if answer else 404)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps(answer or {}).encode())
+
+    def log_message(self, *arguments):
+        pass
 
 
 def helm(*arguments, values=None):
@@ -202,6 +225,16 @@ class RenderingTest(unittest.TestCase):
         self.assertEqual((job["hostname"], claims), ("paddock-4", ["data-paddock-4", "data-log-paddock-4"]))
         with self.assertRaisesRegex(Refused, "must not become part of a release"):
             helm("template", "paddock", CHART, "--is-upgrade", values={"stopped": True, "recovery": {"pod": 0}})
+
+    def test_recovery_job_cannot_be_installed(self):
+        with HTTPServer(("127.0.0.1", 0), EmptyCluster) as server, tempfile.NamedTemporaryFile() as empty:
+            threading.Thread(target=server.serve_forever).start()
+            cluster = ("--kubeconfig", empty.name, "--kube-apiserver", f"http://127.0.0.1:{server.server_port}")
+            try:
+                with self.assertRaisesRegex(Refused, "must not become part of a release"):
+                    helm("install", "paddock", CHART, "--dry-run=server", *cluster, values={"stopped": True, "recovery": {"pod": 0}})
+            finally:
+                server.shutdown()
 
     def test_network_policy_opens_each_port_only_to_its_users(self):
         def sources(values):

@@ -3,7 +3,8 @@
 {{- $pod := int .Values.recovery.pod }}
 {{- $replicas := int .Values.replicas }}
 {{- $step := .Values.recovery.step | default "preview" }}
-{{- if .Release.IsUpgrade }}
+{{- /* A rollback would run the job of an installation again. Unlike "helm install", "helm template" looks nothing up. */}}
+{{- if or .Release.IsUpgrade (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "") }}
 {{- fail "recovery.pod must not become part of a release. Render the job with helm template --show-only templates/recovery.yaml." }}
 {{- else if or (eq $replicas 1) .Values.storage.ephemeral }}
 {{- fail "A recovery needs an ensemble with persistent volumes. For a single server, restore a backup." }}
