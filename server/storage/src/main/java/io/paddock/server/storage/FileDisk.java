@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,9 +64,14 @@ public final class FileDisk implements Disk {
         return new FileDisk(DurableFiles::syncDirectory, file -> createNew(file, PrivateFiles.fileAttributes(file)));
     }
 
-    /** Returns a disk that creates files with the permissions of that file. */
-    public static FileDisk withPermissionsOf(Path model) {
-        return new FileDisk(DurableFiles::syncDirectory, file -> FilePermissions.createLike(model, file));
+    /** Returns a disk that creates each file with the permissions of its model, or with mode 600 if the model does not exist. */
+    public static FileDisk withPermissionsOf(UnaryOperator<Path> models) {
+        return new FileDisk(DurableFiles::syncDirectory, file -> {
+            Path model = models.apply(file);
+            return Files.exists(model)
+                    ? FilePermissions.createLike(model, file)
+                    : createNew(file, PrivateFiles.fileAttributes(file));
+        });
     }
 
     // File asks the kernel directly. FileStore would parse the mount table, which fails in some containers.

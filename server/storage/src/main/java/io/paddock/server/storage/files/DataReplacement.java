@@ -9,11 +9,15 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.HistoryReplacement;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Runs the {@link HistoryReplacement} of a restore or a recovery on real files. */
@@ -23,9 +27,6 @@ public final class DataReplacement {
     public interface Steps {
         List<Path> run(Disk disk) throws IOException;
     }
-
-    /** An empty file that holds the permissions of the previous files while those are moved away. */
-    private static final String MODEL = "paddock.permissions";
 
     private DataReplacement() {}
 
@@ -39,32 +40,55 @@ public final class DataReplacement {
         }
     }
 
-    /** The new files get the permissions of the previous ones. In an empty directory, they are private. The caller holds the directory lock. */
+    /**
+     * The epoch files keep their permissions. The other files get those of the newest snapshot, but none for "others", because a backup is private.
+     * In an empty directory, all files are private. The caller holds the directory lock.
+     */
     public static List<Path> run(DataDirs directories, long epoch, Steps steps) throws IOException {
-        Path model = directories.snapshots().resolve(MODEL);
+        // These empty files hold the permissions while the previous files are moved away.
+        Path epochModel = directories.snapshots().resolve("paddock.epoch-permissions");
+        Path dataModel = directories.snapshots().resolve("paddock.data-permissions");
         try {
             try {
-                return steps.run(disk(directories.snapshots(), model));
+                createModels(directories.snapshots(), epochModel, dataModel);
+                return steps.run(FileDisk.withPermissionsOf(
+                        file -> file.getFileName().toString().contains("Epoch") && Files.exists(epochModel)
+                                ? epochModel
+                                : dataModel));
             } finally {
-                BusyFiles.deleteIfExists(model);
+                BusyFiles.deleteIfExists(epochModel);
+                BusyFiles.deleteIfExists(dataModel);
             }
         } catch (IOException e) {
             throw new ChangeFailure("replace the data in " + directories.snapshots(), e, state(directories, epoch));
         }
     }
 
-    private static Disk disk(Path directory, Path model) throws IOException {
-        Optional<Path> smallest = dataFiles(directory).stream()
-                .filter(file ->
-                        file.getFileName().toString().matches("currentEpoch|snapshot\\.\\p{XDigit}+(\\.gz|\\.snappy)?"))
-                .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
-                .min(Comparator.comparingLong(file -> file.toFile().length()));
-        if (smallest.isEmpty()) {
-            return FileDisk.ownerOnly();
+    private static void createModels(Path directory, Path epochModel, Path dataModel) throws IOException {
+        BusyFiles.deleteIfExists(epochModel);
+        BusyFiles.deleteIfExists(dataModel);
+        createModel(directory.resolve("currentEpoch"), epochModel);
+        List<SnapshotFile> snapshots = SnapshotFile.list(new FileDisk(), directory);
+        if (!snapshots.isEmpty()) {
+            createModel(snapshots.get(0).path(), dataModel);
         }
-        BusyFiles.deleteIfExists(model);
-        FilePermissions.createLike(smallest.get(), model).close();
-        return FileDisk.withPermissionsOf(model);
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(dataModel, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (view != null && Files.exists(dataModel)) {
+            Set<PosixFilePermission> mode = view.readAttributes().permissions();
+            try {
+                mode.removeAll(PosixFilePermissions.fromString("------rwx"));
+                view.setPermissions(mode);
+            } catch (FileSystemException mountRefusesChmod) {
+                BusyFiles.delete(dataModel);
+            }
+        }
+    }
+
+    private static void createModel(Path original, Path model) throws IOException {
+        if (Files.isRegularFile(original) && Files.isReadable(original)) {
+            FilePermissions.createLike(original, model).close();
+        }
     }
 
     private static String state(DataDirs directories, long epoch) {
