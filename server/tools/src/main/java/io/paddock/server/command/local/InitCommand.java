@@ -84,13 +84,15 @@ public final class InitCommand implements Subcommand, Aliased {
         Path myidFile = dataDir.resolve("myid");
         Set<Path> directories = new LinkedHashSet<>(List.of(data.snapshots(), data.logs()));
         List<Path> obsolete = new ArrayList<>();
-        FileChanges files = new FileChanges();
-        if (myid.isEmpty()) {
+        Path marker = dataDir.resolve("initialize");
+        byte[] id = (myid + "\n").getBytes(StandardCharsets.US_ASCII);
+        // The target of a link may belong to another server.
+        if (myid.isEmpty() || !Files.isRegularFile(myidFile, LinkOption.NOFOLLOW_LINKS)) {
             collect(myidFile, obsolete);
         } else {
-            files.put(myidFile, (myid + "\n").getBytes(StandardCharsets.US_ASCII));
+            new FileChanges().put(myidFile, id).check();
         }
-        files.put(dataDir.resolve("initialize"), new byte[0]).check();
+        FileChecks.requireReplaceable(marker);
         for (Path directory : directories) {
             collectData(directory, obsolete, terminal);
         }
@@ -104,7 +106,10 @@ public final class InitCommand implements Subcommand, Aliased {
                 PrivateFiles.createDirectories(directory.toAbsolutePath().getParent());
                 PrivateFiles.createDirectories(directory);
             }
-            files.write();
+            if (!myid.isEmpty()) {
+                new FileChanges().put(myidFile, id).write();
+            }
+            new FileChanges().put(marker, new byte[0]).write();
         } catch (IOException e) {
             throw new ChangeFailure(
                     "initialize " + dataDir,
