@@ -118,6 +118,7 @@ public final class MemberFiles {
         }
         String text = TextFile.read(file, StandardCharsets.ISO_8859_1);
         changes.keepCopy(file, stem.resolveSibling(stem.getFileName() + ".bak"));
+        changes.copyIfMounted(file, stem.resolveSibling(stem.getFileName() + ".previous"));
         Peer self = members.peer(sid);
         Peer former = before.peer(sid);
         // The new line may name a host that this server cannot bind, such as a service address.

@@ -31,7 +31,7 @@ public final class FileChanges {
             this.file = file.toAbsolutePath();
             this.content = content;
             this.existed = Files.exists(file);
-            this.model = existed ? file : model;
+            this.model = model;
             this.previous = read(file);
         }
 
@@ -70,7 +70,7 @@ public final class FileChanges {
 
     /** The same, but a new file gets the permissions of the model, if that exists. */
     public FileChanges put(Path file, byte[] content, Path model) throws IOException {
-        Change change = new Change(file, content, model);
+        Change change = new Change(file, content, Files.exists(file) ? file : model);
         if (!Arrays.equals(change.previous, content)) {
             changes.add(change);
         }
@@ -80,6 +80,14 @@ public final class FileChanges {
     /** Plans a copy with the same permissions, unless the original is missing or the copy exists. */
     public FileChanges keepCopy(Path original, Path copy) throws IOException {
         return Files.exists(original) && !Files.exists(copy) ? put(copy, Files.readAllBytes(original), original) : this;
+    }
+
+    /** Plans a copy of a mounted file's present text and permissions, because such a file is not replaced atomically. */
+    public FileChanges copyIfMounted(Path original, Path copy) throws IOException {
+        if (MountedFile.isMountPoint(original)) {
+            changes.add(new Change(copy, Files.readAllBytes(original), original));
+        }
+        return this;
     }
 
     /** Throws if any of the files cannot be written. Changes nothing. */
@@ -94,15 +102,17 @@ public final class FileChanges {
         List<Path> copies = new ArrayList<>();
         try {
             for (Change change : changes) {
-                if (!MountedFile.isMountPoint(change.file)) {
-                    Path target = DurableFiles.replacedFile(change.file);
-                    Path copy = target.resolveSibling(target.getFileName() + ".trial");
-                    copies.add(copy);
-                    try {
+                try {
+                    if (MountedFile.isMountPoint(change.file)) {
+                        MountedFile.tryLength(change.file, change.content.length);
+                    } else {
+                        Path target = DurableFiles.replacedFile(change.file);
+                        Path copy = target.resolveSibling(target.getFileName() + ".trial");
+                        copies.add(copy);
                         DurableFiles.replace(copy, change.content, change.model);
-                    } catch (IOException e) {
-                        throw new ChangeFailure("write " + change.file, e, UNCHANGED);
                     }
+                } catch (IOException e) {
+                    throw new ChangeFailure("write " + change.file, e, UNCHANGED);
                 }
             }
         } finally {

@@ -32,17 +32,34 @@ public final class MountedFile {
                 .anyMatch(fields -> fields.length > 4 && fields[4].equals(escaped));
     }
 
+    /** Throws unless the disk has room for this length. Adds empty lines, and removes them again. */
+    static void tryLength(Path file, int length) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {
+            long oldLength = out.length();
+            try {
+                grow(out, length);
+            } finally {
+                out.setLength(oldLength);
+            }
+        }
+    }
+
+    /** Returns the new length. */
+    private static int grow(RandomAccessFile out, int length) throws IOException {
+        int oldLength = Math.toIntExact(out.length());
+        out.seek(oldLength);
+        out.writeBytes("\n".repeat(Math.max(0, length - oldLength)));
+        return Math.max(oldLength, length);
+    }
+
     /**
      * Writes in place. The file first grows by empty lines, so a full disk leaves the old text. One write then covers all of that text, so a killed
-     * process leaves no mixture. A power failure during that write can.
+     * process leaves no mixture. A power failure during that write can, which is the reason for {@link FileChanges#copyIfMounted}.
      */
     static void overwrite(Path file, byte[] text) throws IOException {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {
-            int oldLength = Math.toIntExact(out.length());
-            byte[] padded = new byte[Math.max(oldLength, text.length)];
+            byte[] padded = new byte[grow(out, text.length)];
             Arrays.fill(padded, (byte) '\n');
-            out.seek(oldLength);
-            out.write(padded, 0, padded.length - oldLength);
             System.arraycopy(text, 0, padded, 0, text.length);
             out.seek(0);
             out.write(padded);

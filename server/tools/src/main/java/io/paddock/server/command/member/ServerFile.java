@@ -174,7 +174,8 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     /** Returns the existing files that a join, or the server after it, may write. */
     List<Path> configFiles() throws IOException {
         Path stem = companion("");
-        String names = Pattern.quote(stem.getFileName().toString()) + "(\\.bak|\\.dynamic(\\.next|\\.[0-9a-f]+)?)";
+        String names =
+                Pattern.quote(stem.getFileName().toString()) + "(\\.bak|\\.previous|\\.dynamic(\\.next|\\.[0-9a-f]+)?)";
         return Stream.concat(
                         filesIn(stem.getParent()).stream()
                                 .filter(path -> path.getFileName().toString().matches(names)),
@@ -246,6 +247,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         all.add("dynamicConfigFile=" + TextFile.propertyValue(dynamic.toString()));
         FileChanges changes = withId(self.sid())
                 .keepCopy(file, companion(".bak"))
+                .copyIfMounted(file, companion(".previous"))
                 .put(dynamic, bytes(members.stream().map(MemberLines::line).toList()), file)
                 .put(file, bytes(all));
         if (superUser.containsKey(MemberCredentials.SUPER_DIGEST)) {
