@@ -58,8 +58,12 @@ class FileChangesTest extends WithOneServer {
                 mkdir 'the conf'; touch 'the conf/zoo.cfg'; mount --bind zoo.cfg 'the conf/zoo.cfg'
                 ZOOCFGDIR="$PWD/the conf"
                 paddock member begin --host 127.0.0.1 --ports $PORTS
+                zkCli.sh -server 127.0.0.1:$PORT create /serves
+                echo '# A later edit' >>zoo.cfg; chmod 600 zoo.cfg
                 zkCli.sh -server 127.0.0.1:$PORT reconfig -add "${MEMBERS##* }:observer;127.0.0.1:%d"
                 zkServer.sh stop
+                grep 'A later edit' data/mounted-zoo.cfg.previous
+                stat -c %%a data/mounted-zoo.cfg.previous | grep 600
                 echo "members: $(cat "$(sed -n s/^dynamicConfigFile=//p zoo.cfg)")"
                 """.formatted(FreePorts.one()));
         assertThat(output).containsPattern("members: server.1=.*\nserver.3=");
@@ -97,6 +101,33 @@ class FileChangesTest extends WithOneServer {
     }
 
     @Test
+    void initReplacesALinkToTheIdOfAnotherServer() throws IOException {
+        assertThat(run("""
+                mkdir data; echo 1 >other; ln -s ../other data/myid
+                paddock init --force --myid=2
+                echo ids: $(cat other data/myid)
+                """)).contains("ids: 1 2");
+    }
+
+    @Test
+    void recoverRefusesAConfigurationThatIsPartOfTheImage() throws IOException {
+        String output = run("""
+                mkdir ../layers; mount -t tmpfs none ../layers; mkdir ../layers/{image,upper,work} conf
+                mount -t overlay -o lowerdir=../layers/image,upperdir=../layers/upper,workdir=../layers/work overlay conf ||
+                  { echo no overlay; exit; }
+                write_data
+                echo 1 >data/myid; printf '%s\\n' initLimit=5 syncLimit=2 $MEMBERS >>zoo.cfg; cp zoo.cfg conf
+                export PADDOCK_CONTAINER=true
+                unchanged_by paddock recover --voters 1 --apply --config conf
+                mount --bind zoo.cfg conf/zoo.cfg
+                paddock recover --voters 1 --apply --config conf
+                """);
+        assumeTrue(!output.contains("no overlay"), "needs an overlay file system in a user namespace");
+        assertThat(output).containsSubsequence("ends with this container", "Mount a copy", "Done");
+        assertThat(server.file()).content().contains(":observer");
+    }
+
+    @Test
     void aRestoreSaysWhatAFailureLeavesAndKeepsTheAcl() throws IOException {
         assumeAcls();
         assertThat(run("""
@@ -106,9 +137,13 @@ class FileChangesTest extends WithOneServer {
                 unchanged_by paddock backup restore ../backups
                 umount data/version-2/log.1; small_disk data 0
                 unchanged_by paddock backup restore ../backups
-                umount data; setfacl -m u:0:r,g::- data/version-2/*
+                umount data; setfacl -m u:0:r,g::-,o::- data/version-2/*
+                echo 0 >data/version-2/currentEpoch; chmod 664 data/version-2/currentEpoch
                 paddock backup restore ../backups
                 diff <(getfacl -c data/version-2/snapshot.*) <(getfacl -c data/version-2/before-restore-1/snapshot.0)
+                chmod 644 data/version-2/snapshot.*
+                paddock backup restore ../backups
+                stat -c %a data/version-2/snapshot.* | grep 640
                 """))
                 .containsSubsequence(
                         "mount point",
@@ -133,6 +168,8 @@ class FileChangesTest extends WithOneServer {
                 read_only zoo.cfg
                 unchanged_by $recover
                 umount zoo.cfg; mkdir conf; cp zoo.cfg conf; small_disk conf 1
+                unchanged_by $recover --config conf
+                yes '#' | head -c $(($(getconf PAGESIZE) * 2 - $(wc -c <zoo.cfg))) >>conf/zoo.cfg; bind conf/zoo.cfg
                 unchanged_by $recover --config conf
                 eval "$(grep -o 'ZOO_SERVERS=.*' ../advice) temporary_container $recover"
                 bind zoo.cfg; setfacl -m u:0:r,g::- zoo.cfg data/version-2/*Epoch
