@@ -4,6 +4,7 @@ import io.paddock.common.DaemonThreads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /** An I/O thread that needs only the JDK. Its connections are {@link SocketPipe}s. Thread-safe. */
@@ -17,7 +18,7 @@ final class LightThread implements IoThread {
 
     LightThread(DaemonThreads threads) {
         this.threads = threads;
-        executor = new ScheduledThreadPoolExecutor(1, work -> {
+        executor = new RunOrRejectExecutor(work -> {
             Thread made = threads.named(NAME).newThread(work);
             thread = made;
             return made;
@@ -57,6 +58,24 @@ final class LightThread implements IoThread {
             executor.execute(executor::shutdown); // As a task: those before it may have more for this thread.
         } catch (RejectedExecutionException e) {
             // It has ended before.
+        }
+    }
+
+    /** The JDK's executor silently drops a task if it terminates during {@code execute}. Sessions need a rejection to fail their requests. */
+    private static final class RunOrRejectExecutor extends ScheduledThreadPoolExecutor {
+
+        RunOrRejectExecutor(ThreadFactory threads) {
+            super(1, threads);
+        }
+
+        @Override
+        public synchronized void execute(Runnable task) {
+            super.execute(task);
+        }
+
+        @Override
+        public synchronized void shutdown() {
+            super.shutdown();
         }
     }
 }
