@@ -14,8 +14,10 @@ public sealed class RefusedException extends DidNotHappenException
                 RefusedException.NoAuth,
                 TransactionRefusedException {
 
-    /** Set before the exception is published. */
-    private String chroot = "";
+    private static final long serialVersionUID = -6530551891928344784L;
+
+    /** Null or empty if the message names no chroot. Set before the exception is published. */
+    private String chroot;
 
     RefusedException(int code, OpCode operation, String path, String what) {
         super(code, operation, path, what);
@@ -39,8 +41,9 @@ public sealed class RefusedException extends DidNotHappenException
 
     /** Notes the client's chroot for the message, and returns this exception. Internal: any release may change this method. */
     public RefusedException below(Chroot root) {
+        boolean exists = is(ErrorCode.NODE_EXISTS) || is(ErrorCode.NOT_EMPTY) || is(ErrorCode.BAD_VERSION);
         // A recipe that creates a missing chroot fails with the path "/", which alone would mislead.
-        if (is(ErrorCode.NO_NODE) || "/".equals(path())) {
+        if (is(ErrorCode.NO_NODE) || ("/".equals(path()) && !exists)) {
             chroot = root.prefix();
         }
         return this;
@@ -62,7 +65,9 @@ public sealed class RefusedException extends DidNotHappenException
     }
 
     private String chrootNote() {
-        return chroot.isEmpty() ? "" : " (below the connect string's chroot " + chroot + ", which must exist)";
+        return chroot == null || chroot.isEmpty()
+                ? ""
+                : " (below the connect string's chroot " + chroot + ", which must exist)";
     }
 
     static String reason(ErrorCode error) {

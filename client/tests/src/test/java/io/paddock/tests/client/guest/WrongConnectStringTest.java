@@ -81,6 +81,20 @@ class WrongConnectStringTest {
     }
 
     @Test
+    void anErrorThatProvesTheChrootExistsDoesNotNameIt(TestServer server) throws InterruptedException {
+        try (Client client = Client.open(server.connectString() + "/app")) {
+            client.blocking().create(NewNode.persistent("/"));
+            client.blocking().create(NewNode.persistent("/child"));
+            assertThatThrownBy(() -> client.blocking().create(NewNode.persistent("/")))
+                    .isInstanceOf(RefusedException.NodeExists.class)
+                    .hasMessageNotContaining("chroot");
+            assertThatThrownBy(() -> client.blocking().delete("/", -1))
+                    .isInstanceOf(RefusedException.NotEmpty.class)
+                    .hasMessageNotContaining("chroot");
+        }
+    }
+
+    @Test
     void withoutAChrootTheErrorNamesNone(TestServer server) {
         try (Client client = Client.open(server.connectString())) {
             assertThatThrownBy(() -> client.blocking().getData("/a")).hasMessageEndingWith("does not exist");
