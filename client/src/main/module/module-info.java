@@ -1,5 +1,5 @@
 /** The client library. It exports its internal packages too, as the automatic module of earlier releases did. */
-module io.paddock.client {
+open module io.paddock.client {
     requires transitive io.paddock.common;
     requires transitive io.netty.transport;
     requires io.netty.buffer;

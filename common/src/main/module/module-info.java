@@ -1,5 +1,5 @@
 /** What the client and the server share. The server may be on the class path, so all packages are exported to everybody. */
-module io.paddock.common {
+open module io.paddock.common {
     requires java.naming;
     requires java.security.jgss;
     requires transitive java.security.sasl;

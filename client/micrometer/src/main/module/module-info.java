@@ -1,5 +1,5 @@
 /** Metrics and traces of the client library. */
-module io.paddock.client.micrometer {
+open module io.paddock.client.micrometer {
     requires transitive io.paddock.client;
     requires transitive micrometer.core;
     requires transitive micrometer.observation;

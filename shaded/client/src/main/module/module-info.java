@@ -1,5 +1,5 @@
 /** The client library with its own copy of Netty. */
-module io.paddock.client {
+open module io.paddock.client {
     requires transitive io.paddock.common;
     requires java.logging;
     requires jdk.unsupported;

@@ -15,6 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** No compiler reads the module descriptors. A package that is not exported would fail only at run time, on the module path. */
 class ModuleDescriptorsTest {
 
+    /** The automatic modules of earlier releases were open, so programs may pass a {@code Stat} to a library that reads its fields. */
+    @ParameterizedTest
+    @CsvSource({"common", "client", "shaded/client", "client/micrometer"})
+    void theModuleIsOpenToReflection(String module) {
+        assertThat(Installation.repository().resolve(module + "/src/main/module/module-info.java"))
+                .content()
+                .contains("\nopen module ");
+    }
+
     @ParameterizedTest
     @CsvSource({"common, common", "client, client", "shaded/client, client", "client/micrometer, client/micrometer"})
     void theDescriptorExportsExactlyThePackagesOfTheSources(String module, String sources) throws IOException {
