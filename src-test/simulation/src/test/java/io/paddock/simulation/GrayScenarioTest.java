@@ -252,6 +252,18 @@ class GrayScenarioTest {
         clients.requireKept(client);
     }
 
+    /** The followers that have left see no quorum for the leader, and are too few to elect another. */
+    @Test
+    void aLeaderStepsDownAtOnceIfOnlyAServerThatIsDownCouldCompleteItsQuorum() {
+        start(5, 0);
+        stage.peer(1).kill("maintenance");
+        long before = leaders();
+        clients.network().breakLinksOf(2);
+        clients.network().breakLinksOf(4);
+        stage.pass(1_000);
+        assertThat(leaders()).isEqualTo(before + 1);
+    }
+
     /** The observer asks only after the vote, and the voters then need 5 s to write the epoch. */
     @Test
     void anObserverThatMissedTheVoteKeepsItsClientsUntilTheLeaderServes() {

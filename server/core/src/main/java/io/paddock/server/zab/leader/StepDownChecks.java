@@ -108,10 +108,17 @@ public final class StepDownChecks {
         if (nowMs - noQuorumSinceMs >= self.options().tickMs()) {
             return Resignation.failure("no quorum makes progress");
         }
-        if (!self.quorums().isQuorum(sid -> !looksElsewhere(sid))) {
+        if (!self.quorums().isQuorum(sid -> !looksElsewhere(sid)) || blocksElection()) {
             return Resignation.planned("voters " + lookingVoters.keySet() + " are looking for another leader");
         }
         return null;
+    }
+
+    /** A looking voter joins only a leader that a quorum follows. It may need this server and its remaining followers to elect one. */
+    private boolean blocksElection() {
+        return !self.quorums().isQuorum(sid -> sid == self.sid() || learners.follower(sid) != null)
+                && lookingVoters.entrySet().stream()
+                        .anyMatch(vote -> looksElsewhere(vote.getKey()) && vote.getValue() > noQuorumSinceMs);
     }
 
     /** Whether another voter is connected, or has voted so recently that it may be trying to connect. */
