@@ -302,9 +302,9 @@ public final class Retention {
                 disk.forceDirectory(logDirectory); // A power failure must not leave a gap between old logs.
             }
         }
-        if (!removable.isEmpty()) {
-            disk.forceDirectory(snapDirectory);
-            disk.forceDirectory(logDirectory);
+        // The disk policy gives the space away, so no file may return.
+        for (Path directory : removable.stream().map(Path::getParent).distinct().toList()) {
+            disk.forceDirectory(directory);
         }
     }
 

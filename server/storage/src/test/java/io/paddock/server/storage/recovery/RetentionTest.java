@@ -56,6 +56,19 @@ class RetentionTest {
     }
 
     @Test
+    void aFileThatWasRemovedFromAFolderDoesNotReturnAfterAPowerFailure() throws IOException {
+        Path folder = LOGS.resolve("replaced-1");
+        disk.createDirectories(folder);
+        disk.create(folder.resolve("log.1")).close();
+        disk.forceDirectory(folder);
+
+        new Retention(disk, SNAPSHOTS, LOGS).remove(List.of(folder.resolve("log.1")));
+
+        disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
+        assertThat(disk.list(folder)).isEmpty();
+    }
+
+    @Test
     void noSnapshotIsReadWholeWhereNothingCanGo() throws IOException {
         snapshots(0x20, 0x30, 0x40);
         logs("log.1f", "log.2f", "log.3f");
