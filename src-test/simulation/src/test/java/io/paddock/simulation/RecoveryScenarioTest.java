@@ -393,6 +393,53 @@ class RecoveryScenarioTest {
     }
 
     @Test
+    void aRunningAbandonedRecoveryGetsNoQuorumFromANewDisk() throws IOException {
+        recoverTwice(9_000);
+        stage.boot(3);
+        stage.pass(5_000);
+        stage.peer(1).crash();
+        stage.peer(2).wipe();
+        stage.boot(2);
+        stage.pass(2_000);
+        stage.boot(1);
+        requireNoQuorumUntilTheNextRecovery();
+    }
+
+    @Test
+    void anEmptyVoterThatHasHeardOfAServedRecoveryFetchesNoOther() throws IOException {
+        recoverTwice(9_000);
+        stage.peer(2).wipe();
+        stage.boot(2);
+        stage.pass(5_000);
+        stage.peer(1).crash();
+        stage.boot(3);
+        stage.pass(2_000);
+        stage.boot(1);
+        requireNoQuorumUntilTheNextRecovery();
+    }
+
+    private void requireNoQuorumUntilTheNextRecovery() throws IOException {
+        stage.pass(60_000);
+        assertThat(peers).noneMatch(SimPeer::serves);
+        peers.forEach(SimPeer::crash);
+        recover(1, ALL);
+        stage.boot(1, 2);
+        disaster.requireRecovered(peers.subList(0, 2));
+    }
+
+    @Test
+    void aRecoveryProceedsOnceTheOneThatHasServedIsStopped() throws IOException {
+        loseEnsemble();
+        disaster.recoverInVain(stage.peer(3), List.of(3L), 2_000);
+        recover(1, ALL);
+        stage.boot(1, 3);
+        stage.pass(10_000);
+        stage.peer(3).crash();
+        stage.boot(2);
+        disaster.requireRecovered(peers.subList(0, 2));
+    }
+
+    @Test
     void aJoinEndsAnAbandonedRecoveryAfterACrashAtEveryStep() throws IOException {
         for (int step = 0; step < 20; step++) {
             recoverTwice(step % 3 == 0 ? 2_000 : 9_000);
@@ -426,8 +473,7 @@ class RecoveryScenarioTest {
                 .hasMessageContaining("It has served");
     }
 
-    @Test
-    void theDynamicListOfAnAbandonedRecoveryDoesNotSpread() throws IOException {
+    private void loseDynamicEnsemble() {
         stage = Stage.ofChangingMembers(3, 1);
         disaster = new Disaster(stage);
         peers = ALL.stream().map(stage::peer).toList();
@@ -435,6 +481,11 @@ class RecoveryScenarioTest {
         disaster.tryLock(stage.leaderOf(1, 2, 3));
         stage.pass(100);
         peers.forEach(SimPeer::crash);
+    }
+
+    @Test
+    void theDynamicListOfAnAbandonedRecoveryDoesNotSpread() throws IOException {
+        loseDynamicEnsemble();
         disaster.recoverInVain(stage.peer(3), List.of(2L, 3L), 9_000);
         recover(1, ALL);
         stage.boot(1, 2);
@@ -444,6 +495,29 @@ class RecoveryScenarioTest {
         restartWith(stage.peer(1).ensemble(), 1, 2);
         stage.pass(5_000);
         assertThat(stage.peer(2).ensemble().voters()).isEqualTo(ALL);
+    }
+
+    @Test
+    void aListThatALaterLeaderHasNumberedIsNotFromAnotherRecovery() throws IOException {
+        loseDynamicEnsemble();
+        recover(1, ALL);
+        requireAllRecovered();
+        peers.forEach(SimPeer::crash);
+        restartWith(stage.peer(1).ensemble().withVersion(0), 2, 3);
+        stage.leaderOf(2, 3);
+        requireAllRecovered();
+    }
+
+    @Test
+    void anotherRecoveryHelpsIfTheRecordedVotersAreGone() throws IOException {
+        recoverWithOneVoter();
+        stage.peer(1).crash();
+        restartWith(USUAL, 2, 3);
+        stage.pass(5_000);
+        stage.peer(3).crash();
+        disaster.recover(stage.peer(3), ALL, peers.subList(1, 2), Disaster.NO_CRASH);
+        stage.boot(3);
+        disaster.requireRecovered(peers.subList(1, 3));
     }
 
     @Test

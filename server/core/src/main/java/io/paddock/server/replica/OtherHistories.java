@@ -13,7 +13,7 @@ public final class OtherHistories {
     /** How often a recovered leader calls the members that do not follow it. A second ensemble would otherwise stay silent. */
     static final long CALL_INTERVAL_MS = 5_000;
 
-    private static final long VALID_MS = 4 * CALL_INTERVAL_MS;
+    static final long VALID_MS = 4 * CALL_INTERVAL_MS;
 
     /**
      * One such member.

@@ -204,11 +204,11 @@ public final class Participation {
     }
 
     private void send(long to, Notification notification) {
-        world.notify(to, fence.toSend(notification.with(failover.contact(role, nowMs))));
+        world.notify(to, fence.toSend(notification.with(failover.contact(role, nowMs)), nowMs));
     }
 
     public void onNotification(long from, Notification sent) {
-        RecoveryFence.Received received = fence.receive(from, sent, role);
+        RecoveryFence.Received received = fence.receive(from, sent, role, nowMs);
         if (configuration().current().peer(from) != null) {
             otherHistories.onHeard(from, received.other(), nowMs);
         }

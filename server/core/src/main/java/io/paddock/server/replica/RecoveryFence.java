@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
  *   <li>Only the survivor can be the first leader. So nothing is committed while the offer stands, and a voter that has lost its disk may take it.
  *   <li>A recovery replaces only the history that it {@linkplain RecoveryId#follows follows}. The servers of two other recoveries ignore each other's
  *       votes and lists, whatever their epochs, until an operator decides (hazard H55).
+ *   <li>While a member of such a recovery has served and is running, the other is neither offered nor fetched. One new disk could give it a quorum.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -50,6 +51,7 @@ final class RecoveryFence {
 
     private final Self self;
     private final History history;
+    private final ServedRecoveries served = new ServedRecoveries();
 
     /**
      * What a notification means.
@@ -83,17 +85,18 @@ final class RecoveryFence {
                 && self.quorums().voters().size() > 1;
     }
 
-    Notification toSend(Notification n) {
+    Notification toSend(Notification n, long nowMs) {
         if (history.recoveredEpoch() == 0 || history.isSuperseded()) {
             return n;
         }
-        String comment = "#recovered " + history.recoveredEpoch() + (offersSnapshot() ? " offered\n" : "\n") + "#stamp "
+        boolean offers = offersSnapshot() && !served.conflictWith(history.recovery(), nowMs);
+        String comment = "#recovered " + history.recoveredEpoch() + (offers ? " offered\n" : "\n") + "#stamp "
                 + history.recovery().stamp() + "\n";
         return Notification.of(n.state(), n.vote(), n.round(), comment + n.configuration())
                 .with(n.contact());
     }
 
-    Received receive(long from, Notification n, EnsembleRole role) {
+    Received receive(long from, Notification n, EnsembleRole role, long nowMs) {
         String members = n.configuration();
         Matcher comment = COMMENT.matcher(members == null ? "" : members);
         RecoveryId theirs = RecoveryId.NONE;
@@ -102,7 +105,7 @@ final class RecoveryFence {
             members = members.substring(comment.end());
             long epoch = Long.parseLong(comment.group(1));
             theirs = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
-            boolean offers = comment.group(2) != null;
+            boolean offers = comment.group(2) != null && !served.conflictWith(theirs, nowMs);
             if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch())
                     && mayBeReplacedBy(theirs, role)
                     && yieldsTo(from, offers, role.serves())
@@ -111,11 +114,15 @@ final class RecoveryFence {
             }
             isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
         }
+        if (self.configuration().current().peer(from) != null) {
+            served.onHeard(from, theirs, n.vote().peerEpoch(), nowMs);
+        }
         boolean serves = n.contact() == LeaderContact.WORKS;
         // Only one of two leaders responds, or they would never stop.
         boolean isCall = n.state() == PeerState.LEADING
                 && theirs.fingerprint() > history.recovery().fingerprint();
-        long rivalEpoch = isRival(theirs, role) ? theirs.epoch() : epochOfRivalList(members);
+        long sharedEpoch = theirs.isSame(history.recovery()) ? n.vote().peerEpoch() : 0;
+        long rivalEpoch = isRival(theirs, role) ? theirs.epoch() : epochOfRivalList(members, sharedEpoch);
         if (rivalEpoch > 0) {
             return new Received(
                     ABSTENTION,
@@ -155,9 +162,11 @@ final class RecoveryFence {
 
     /**
      * Returns the epoch of another recovery if the list comes from it, or 0. A dynamic list spreads without the data, and the higher version would win.
-     * Once a list has a version, only a recovery gives it one at the start of an epoch.
+     * A version at the start of an epoch comes from a recovery, or from that epoch's leader if its zoo.cfg had no version.
+     *
+     * @param sharedEpoch an epoch that this server's recovery has reached, according to the sender
      */
-    private long epochOfRivalList(String members) {
+    private long epochOfRivalList(String members, long sharedEpoch) {
         long own = self.configuration().current().version();
         if (members == null
                 || history.isSuperseded()
@@ -167,7 +176,8 @@ final class RecoveryFence {
         }
         try {
             long version = EnsembleText.read(members).version();
-            return version > own && Zxid.counter(version) == 0 ? Zxid.epoch(version) : 0;
+            boolean isFromRecovery = Zxid.counter(version) == 0 && Zxid.epoch(version) > sharedEpoch;
+            return version > own && isFromRecovery ? Zxid.epoch(version) : 0;
         } catch (MalformedRecord unreadable) {
             return 0; // The election complains about it.
         }

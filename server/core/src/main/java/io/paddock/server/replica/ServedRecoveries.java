@@ -1,0 +1,32 @@
+package io.paddock.server.replica;
+
+import io.paddock.server.zab.history.RecoveryId;
+import java.util.TreeMap;
+
+/**
+ * The recoveries that have had a leader, according to the members that were heard recently. An entry expires, so that an operator can decide against
+ * a recovery by stopping its servers.
+ *
+ * <p>Owned by the replica thread.
+ */
+final class ServedRecoveries {
+
+    private record Heard(RecoveryId recovery, long atMs) {}
+
+    private final TreeMap<Long, Heard> bySid = new TreeMap<>();
+
+    void onHeard(long from, RecoveryId recovery, long currentEpoch, long nowMs) {
+        if (recovery.hasServed(currentEpoch)) {
+            bySid.put(from, new Heard(recovery, nowMs));
+        } else {
+            bySid.remove(from);
+        }
+    }
+
+    /** Whether a member has served a recovery that this one was not made to replace. */
+    boolean conflictWith(RecoveryId recovery, long nowMs) {
+        return bySid.values().stream()
+                .filter(heard -> nowMs - heard.atMs() <= OtherHistories.VALID_MS)
+                .anyMatch(heard -> !recovery.isSame(heard.recovery()) && !recovery.follows(heard.recovery()));
+    }
+}
