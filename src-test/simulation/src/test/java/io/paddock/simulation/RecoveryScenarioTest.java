@@ -470,7 +470,8 @@ class RecoveryScenarioTest {
         stage.peer(2).crash();
         stage.await("the loss of the quorum", () -> !stage.peer(1).serves());
         assertThatThrownBy(() -> disaster.recover(stage.peer(3), ALL, peers.subList(0, 1), Disaster.NO_CRASH))
-                .hasMessageContaining("It has served");
+                .hasMessageContaining("It has served")
+                .hasMessageContaining("To keep the data here");
     }
 
     private void loseDynamicEnsemble() {
@@ -518,6 +519,16 @@ class RecoveryScenarioTest {
         disaster.recover(stage.peer(3), ALL, peers.subList(1, 2), Disaster.NO_CRASH);
         stage.boot(3);
         disaster.requireRecovered(peers.subList(1, 3));
+    }
+
+    @Test
+    void aJoinEndsARecoveryThatTheOldEnsembleDidNotNeed() throws IOException {
+        loseEnsemble();
+        disaster.recoverInVain(stage.peer(1), ALL, 9_000);
+        stage.boot(2, 3);
+        disaster.tryLock(stage.leaderOf(2, 3));
+        assertThat(join(1, 2, true)).isTrue();
+        requireAllRecovered();
     }
 
     @Test

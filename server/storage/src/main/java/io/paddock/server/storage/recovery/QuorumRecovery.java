@@ -80,7 +80,7 @@ public final class QuorumRecovery {
             throw new IOException(
                     "There is another recovery on " + name + ", in epoch " + report.recoveredEpoch()
                             + (report.hasServedRecovery()
-                                    ? ". It has served, so it may have newer data. Stop that server, and recover there."
+                                    ? ". It has served, so it may have newer data. Stop that server. To keep its data, recover there. To keep the data here, repeat this command."
                                     : ". To continue that recovery, run paddock recover --join here. To abandon it, stop that server, and repeat this command."));
         } else if (report.end().zxid() != -1 && report.end().isAheadOf(end)) {
             throw new IOException("There is newer data on " + name + ": " + report.end() + ", against " + end
