@@ -364,6 +364,21 @@ class RecoveryScenarioTest {
         assertThat(peers.subList(1, 3)).noneMatch(SimPeer::serves);
     }
 
+    @Test
+    void twoHalvesOfTheRecoveredVotersCannotMoveToDifferentLists() throws IOException {
+        loseEnsemble();
+        recover(1, List.of(1L, 2L));
+        restartWith(stage.peer(1).ensemble(), 1, 2, 3);
+        requireAllRecovered();
+        peers.forEach(SimPeer::crash);
+        stage.configure(List.of(1L), List.of(1L));
+        stage.isolate(1);
+        stage.boot(1);
+        restartWith(USUAL, 2, 3);
+        stage.pass(5_000);
+        assertThat(peers).filteredOn(SimPeer::serves).containsExactly(stage.peer(1));
+    }
+
     /** The first attempt on server 3 has that epoch. Servers 1 and 2 serve the second. */
     private void recoverTwice(long abandonedEpoch) throws IOException {
         loseEnsemble();

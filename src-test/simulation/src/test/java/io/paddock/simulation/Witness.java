@@ -414,7 +414,10 @@ final class Witness {
 
     private static boolean lacksRecordedVoters(Party candidate, LongPredicate followers) {
         return candidate instanceof SimPeer peer
-                && peer.storage().recordedLists().stream().anyMatch(list -> list.isQuorum(followers.negate()));
+                && peer.storage().recordedLists().stream()
+                        .anyMatch(list -> list.isQuorum(followers.negate())
+                                || !(list.isQuorum(followers)
+                                        || followers.test(list.voters().get(0))));
     }
 
     void commit(SimPeer leader, GhostNode node) {

@@ -39,12 +39,19 @@ public final class VoterGuard {
         return history.voters().recovery() == history.recovery().fingerprint() ? history.voters() : RecordedVoters.NONE;
     }
 
-    /** Returns a recorded list that has a quorum without these servers, or null if they may establish a leader. */
+    /** Returns a recorded list that could continue without these servers, or null if they may establish a leader. */
     public Ensemble listThatDecidesWithout(LongPredicate servers) {
         return otherLists().stream()
-                .filter(list -> list.isQuorum(servers.negate()))
+                .filter(list -> !mayEnd(list, servers))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Each half of an even list meets all of its quorums. Only the half with the lowest ID counts, or the two could move to different lists. */
+    private static boolean mayEnd(Ensemble list, LongPredicate servers) {
+        return list.isQuorum(servers)
+                || (!list.isQuorum(servers.negate())
+                        && servers.test(list.voters().get(0)));
     }
 
     private List<Ensemble> otherLists() {

@@ -58,7 +58,7 @@ final class RecoveryLog {
             obstacles.add("the voters were " + recorded.voters()
                     + " when this data was last served, so the first leader with the voters "
                     + self.configuration().current().voters()
-                    + " needs at least half of them as voters too. If they are gone for good, run paddock recover"
+                    + " needs a majority of them as voters too. If they are gone for good, run paddock recover"
                     + " (docs/runbooks/no-quorum.md)");
         }
         return obstacles;
