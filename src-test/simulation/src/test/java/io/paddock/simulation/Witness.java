@@ -395,7 +395,7 @@ final class Witness {
         }
     }
 
-    /** Whether the recorded voters keep these servers from establishing a leader of that list, unless they also end the quorum of ours. */
+    /** Whether the recorded voters keep these servers from establishing a leader of that list, unless they also end the current leader's quorum. */
     private boolean isRestrained(Ensemble list, LongPredicate servers, Ensemble ours) {
         return list.voters().stream()
                 .filter(servers::test)

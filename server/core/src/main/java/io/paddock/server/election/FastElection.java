@@ -125,7 +125,7 @@ public final class FastElection {
         configurations = new ConfigurationCheck(ensemble, ensembleText, true);
     }
 
-    /** This server may follow a leader with such a list, even if that list can decide without a quorum of ours. */
+    /** This server may follow a leader with such a list, even if that list can decide without a quorum of its own list. */
     public void trustLists(Predicate<Ensemble> isTrusted) {
         isTrustedList = isTrusted;
     }
