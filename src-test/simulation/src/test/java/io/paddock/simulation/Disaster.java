@@ -145,7 +145,10 @@ final class Disaster {
         RecoveryJoin.Effect effect = join.effect(source.replica().historyReport(), source.serves());
         if (effect == RecoveryJoin.Effect.DISCARDS_WRITES && !discard) {
             return false;
-        } else if (effect != RecoveryJoin.Effect.KEEPS_DATA && isRecovered(peer) && !peer.isBlank()) {
+        } else if (effect != RecoveryJoin.Effect.KEEPS_DATA
+                && isRecovered(peer)
+                && !peer.isBlank()
+                && !showsAbandonedData(join)) {
             if (peer.currentEpochOnDisk() > Zxid.epoch(origin.zxid) + 1) {
                 throw new Broken("S17", "a join would set the served data of " + peer + " aside");
             }
@@ -157,6 +160,12 @@ final class Disaster {
         }
         peer.emptiedOffline();
         return runTool(peer, crashAfter, () -> join.setDataAside(disk)) || join(peer, source, discard, NO_CRASH);
+    }
+
+    /** After a power failure during a transfer, only the files tell which snapshot a server has. */
+    private boolean showsAbandonedData(RecoveryJoin preview) {
+        return preview.state() != null
+                && witness.isAbandoned(witness.node(preview.state().lastZxid()));
     }
 
     /** Runs {@code backup restore} on a stopped server, and returns whether it has finished. */
