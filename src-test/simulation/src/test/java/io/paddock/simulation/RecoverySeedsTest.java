@@ -162,7 +162,9 @@ class RecoverySeedsTest {
         peers.forEach(peer -> peer.storage().losePowerAfter(Disaster.NO_CRASH));
         SimPeer newest = peers.stream()
                 .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())
-                .max(Comparator.comparing(SimPeer::currentEpochOnDisk))
+                // A leader records a second list before its epoch, and its log then asks for the voters of both.
+                .max(Comparator.comparing(SimPeer::currentEpochOnDisk)
+                        .thenComparing(peer -> peer.storage().recordedLists().size()))
                 .orElseThrow();
         List<Ensemble> recorded = newest.storage().recordedLists();
         Ensemble last = recorded.get(recorded.size() - 1);
