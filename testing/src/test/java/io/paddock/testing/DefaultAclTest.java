@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The client's default ACL protects everything that the client and its recipes create from an anonymous client. */
 @PaddockTest
 @Timeout(60)
+@Tag("long")
 class DefaultAclTest {
 
     private static final String PATH = "/app/missing/recipe";

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.NewNode;
 import io.paddock.client.SessionState;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader change disconnects clients unless the test asks for the behaviour of production. */
 @PaddockTest(keepConnections = true)
+@Tag("long")
 class KeepConnectionsTest {
 
     private final Clients clients = new Clients();

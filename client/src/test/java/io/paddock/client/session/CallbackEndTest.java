@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -51,6 +52,7 @@ class CallbackEndTest {
     }
 
     @Test
+    @Tag("long")
     void whatAnEndedExecutorHadNotBegunIsToldElsewhere() throws Exception {
         Semaphore handedOver = new Semaphore(0);
         CountDownLatch busy = new CountDownLatch(1);

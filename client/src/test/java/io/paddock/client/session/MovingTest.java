@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -113,6 +114,7 @@ class MovingTest {
     }
 
     @Test
+    @Tag("long")
     void serversWhoseDataWasSetBackAreTakenInTheEnd() throws Exception {
         client = Client.builder(server.connectString())
                 .sessionTimeout(Duration.ofSeconds(4))

@@ -6,8 +6,10 @@ import io.paddock.common.DaemonThreads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class LightThreadTest {
 
     /** A task that is dropped leaves a request's future incomplete. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class WireFuzzTest {
 
-    private static final int FRAMES = 100_000;
+    private static final int FRAMES = Boolean.getBoolean("long") ? 100_000 : 20_000;
     private static final int ALLOCATED_BYTES_PER_BYTE_MAX = 32;
     private static final int ALLOCATED_BYTES_FIXED_MAX = 4_096;
     private static final int[] EXTREMES = {

@@ -10,10 +10,12 @@ import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code localSessionsEnabled} in an ensemble of Paddock and ZooKeeper servers, before and after a leader change. */
+@Tag("long")
 class LocalSessionsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -36,10 +36,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Graceful stop, leadership transfer, drain and shed, with servers in this process. */
+@Tag("long")
 class MaintenanceTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

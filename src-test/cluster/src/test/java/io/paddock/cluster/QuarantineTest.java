@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose data cannot be trusted comes back by the others. */
+@Tag("long")
 class QuarantineTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

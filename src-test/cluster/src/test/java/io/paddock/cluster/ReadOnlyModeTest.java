@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code readonlymode.enabled}: a server without a quorum serves read-only clients until it has a quorum again. */
+@Tag("long")
 class ReadOnlyModeTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

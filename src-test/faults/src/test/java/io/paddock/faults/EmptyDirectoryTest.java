@@ -6,10 +6,12 @@ import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code db.autocreate=false} an empty directory may be a lost one (storage, section 3.3). */
+@Tag("long")
 class EmptyDirectoryTest {
 
     @TempDir

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A writable data directory with read-only files, as left by a server that ran as another user. */
+@Tag("long")
 class ForeignFilesTest {
 
     private static final int UNABLE_TO_ACCESS_DATADIR = 3;

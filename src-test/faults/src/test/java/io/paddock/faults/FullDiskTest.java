@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No room for the next byte. The server stops with one message and exit code 1 rather than to acknowledge what is not on
  * disk, and goes on from there when there is room again (storage 11, hazards H41 and H43).
  */
+@Tag("long")
 class FullDiskTest {
 
     private static final int UNEXPECTED_ERROR = 1;

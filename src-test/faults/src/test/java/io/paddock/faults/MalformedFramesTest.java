@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Bytes that are no conversation. The connection is closed, or the specified error comes; no zxid is taken for it, another
  * client is served on, and the log says it once.
  */
+@Tag("long")
 class MalformedFramesTest {
 
     private static final int FRAME_BYTES_MAX = 1_048_575;

@@ -32,10 +32,12 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's Java client of the release that we follow, unchanged, against the running server. */
+@Tag("long")
 class ApacheClientTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

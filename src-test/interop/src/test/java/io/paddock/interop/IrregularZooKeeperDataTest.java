@@ -26,6 +26,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileSnap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Irregular data that ZooKeeper writes by accident and then tolerates. The tests create the data with ZooKeeper's own
  * classes.
  */
+@Tag("long")
 class IrregularZooKeeperDataTest {
     private static final int ZNODES = 20;
 

@@ -7,6 +7,7 @@ import static io.paddock.simulation.BulkWriter.Mode.OVERWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A client overwrites znodes faster than the followers purge. The leader must keep a quorum, because only a leader can commit the deletes that let
  * a follower with a full disk rejoin. {@code -DfollowerSpace.seeds=N} runs more seeds.
  */
+@Tag("long")
 class FollowerSpaceScenarioTest {
 
     private static final long KB = 1 << 10;

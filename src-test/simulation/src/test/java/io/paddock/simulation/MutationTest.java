@@ -18,7 +18,7 @@ class MutationTest {
     private static final Path ROOT = Path.of(System.getProperty("paddock.root"));
 
     /** The default tier runs one in this many mutations. */
-    private static final int SAMPLE_STEP = 12;
+    private static final int SAMPLE_STEP = 40;
 
     @TestFactory
     Stream<DynamicTest> aSampleOfTheMutationsIsDetected() throws IOException {

@@ -26,9 +26,11 @@ import io.paddock.common.protocol.TryRemove;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients under an access policy. {@link Tenant} checks every frame and transaction, so a scenario only has to ask. */
+@Tag("long")
 class PolicyScenarioTest {
     private static final Path LENT = Path.of(TenantStage.LENT);
     private static final Path OF_B = Path.of("/apps/ab/x");

@@ -22,6 +22,7 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code paddock recover} and the two kinds of restore (H52, H54, H55, S17, L2). */
@@ -316,6 +317,7 @@ class RecoveryScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void theRecoveredListCannotReturnAtAnyMomentOfTheWayBack() throws IOException {
         for (int step = 0; step < 40; step++) {
             Ensemble recovered = recoverWithOneVoter();

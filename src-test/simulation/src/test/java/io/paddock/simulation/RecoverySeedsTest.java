@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random recoveries. {@code -Drecovery.seeds} sets their number, and {@code -Drecovery.seed} the first. A single seed fails with a trace. */
+@Tag("long")
 class RecoverySeedsTest {
 
     private static final long SEEDS = Long.getLong("recovery.seeds", 25);

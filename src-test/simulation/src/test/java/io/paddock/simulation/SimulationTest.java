@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SimulationTest {
 
     /** How long each profile runs on each thread, in s. {@code -Dseconds=...} for longer runs. */
-    private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 30 : 8);
+    private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 30 : 3);
 
     private static final int THREADS = 2;
 
@@ -61,6 +61,7 @@ class SimulationTest {
 
     /** A change to the clients or to the budgets must not quietly keep the seeds away from a path. */
     @Test
+    @Tag("long")
     void randomClientsReachTheRarePaths() {
         Set<RarePath> missing = EnumSet.allOf(RarePath.class);
         // These need several large values at once, which few seeds have. Scenarios require them.

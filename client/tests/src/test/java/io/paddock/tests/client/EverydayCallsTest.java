@@ -33,9 +33,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The calls that take several requests, and namespaces, with both servers. */
+@Tag("long")
 class EverydayCallsTest extends ClientSuite {
 
     private final String base = "/" + UUID.randomUUID();

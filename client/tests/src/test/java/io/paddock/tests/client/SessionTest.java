@@ -14,9 +14,11 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How sessions begin, pass on and end. */
+@Tag("long")
 class SessionTest extends ClientSuite {
 
     @Test

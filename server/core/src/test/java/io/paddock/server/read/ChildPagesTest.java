@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +82,7 @@ class ChildPagesTest {
     /** With deletes, the children on both sides of each cursor vanish, so no hint survives. */
     @ParameterizedTest
     @CsvSource({"1, false, 4", "1, true, 6", "20000, false, 20", "20000, true, 50"})
+    @Tag("long")
     void severalListersTakeStepsInProportionToTheChildren(int perCzxid, boolean deletes, int stepsPerChild) {
         int count = 200_000;
         List<Child> children = new ArrayList<>();

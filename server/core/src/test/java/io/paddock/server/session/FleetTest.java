@@ -10,9 +10,11 @@ import io.paddock.server.session.notify.DeferredWatchRemoval;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many clients, each with many watches, connect and disconnect at the same time. */
+@Tag("long")
 class FleetTest {
     private static final int PATHS = 3_000;
     private static final int CLIENTS = 2 * WorkBudget.BURST_HOLDS * WorkBudget.HOLD_STEPS / PATHS + 20;

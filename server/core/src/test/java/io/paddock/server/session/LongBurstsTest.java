@@ -25,11 +25,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Work that exceeds one burst: the shard postpones the rest, returns to its event loop, and asks to be called again.
  */
+@Tag("long")
 class LongBurstsTest {
 
     /** Few events of this path fill a flush. */

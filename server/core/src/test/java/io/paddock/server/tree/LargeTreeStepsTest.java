@@ -10,9 +10,11 @@ import io.paddock.common.wire.WireOutput;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No single step copies or rehashes something for every znode. Such a step allocates several bytes for each znode, so the tests count allocated bytes. */
+@Tag("long")
 class LargeTreeStepsTest {
 
     private static final int ZNODES = 300_000;

@@ -42,7 +42,8 @@ class TreeAgainstModelTest {
     void theTreeAgreesWithTheModelAfterEveryStep(long seed) {
         random = new Random(seed);
         tree = new Tree(seed);
-        for (int step = 0; step < 10_000; step++) {
+        int steps = Boolean.getBoolean("long") ? 10_000 : 3_000;
+        for (int step = 0; step < steps; step++) {
             zxid++;
             change();
             model.publishUsage(published);

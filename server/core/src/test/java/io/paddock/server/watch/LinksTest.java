@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ class LinksTest {
     /** The row breathes: more come than go, then the other way round, and now and then a number far from all others. */
     @ParameterizedTest(name = "numbers up to {0}")
     @ValueSource(ints = {200, 3_000, 20_000})
+    @Tag("long")
     void aRowKeepsItsLinksThroughAllChangesOfItsForm(int span) {
         Random random = new Random(span);
         TreeMap<Integer, Integer> model = new TreeMap<>();

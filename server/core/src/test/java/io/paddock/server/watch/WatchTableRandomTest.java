@@ -20,7 +20,8 @@ class WatchTableRandomTest {
         Random random = new Random(seed);
         WatchTable<String> table = new WatchTable<>(random.nextLong());
         WatchModel model = new WatchModel();
-        for (int step = 0; step < 6000; step++) {
+        int steps = Boolean.getBoolean("long") ? 6000 : 1500;
+        for (int step = 0; step < steps; step++) {
             String where = "seed " + seed + ", step " + step;
             Path path = path(random, names);
             String watcher = "c" + random.nextInt(watcherCount);

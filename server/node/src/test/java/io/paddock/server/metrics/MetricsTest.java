@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
@@ -163,6 +164,7 @@ class MetricsTest {
 
     /** A day of 30,000 requests a second, all as quick as each other. */
     @Test
+    @Tag("long")
     void aValueMayOccurMoreOftenThanAnIntCounts() {
         Histogram histogram = new Histogram();
         for (long i = 0; i <= Integer.MAX_VALUE; i++) {

@@ -48,7 +48,7 @@ class BackupModelTest {
     @Test
     void aRestoreGivesTheStateOfThatMomentOrRefuses() throws IOException {
         long seed = Long.getLong("seed", System.nanoTime());
-        for (int round = 0; round < Integer.getInteger("rounds", 6); round++) {
+        for (int round = 0; round < Integer.getInteger("rounds", Boolean.getBoolean("long") ? 6 : 1); round++) {
             Run run = new Run(seed + round, folder.resolve("round"));
             try {
                 run.steps();

@@ -19,10 +19,12 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running server changes its client ports when a reconfig changes its {@code server.N} line. */
+@Tag("long")
 class ClientPortChangeTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two servers, each with an oracle file that says whether the server may continue without the other. */
+@Tag("long")
 class OracleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

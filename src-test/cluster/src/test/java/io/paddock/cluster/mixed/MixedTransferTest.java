@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leadership transfer in an ensemble with a server that does not support it. */
+@Tag("long")
 class MixedTransferTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

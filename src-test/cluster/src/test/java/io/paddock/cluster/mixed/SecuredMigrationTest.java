@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Migrates a ZooKeeper ensemble that uses quorum TLS and quorum SASL. The servers use the same files before, during and
  * after the migration.
  */
-@Tag("extended")
+@Tag("long")
 class SecuredMigrationTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -92,6 +92,7 @@ class SecuredMigrationTest {
     }
 
     @Test
+    @Tag("extended")
     void anObserverBehindAFollowerGetsAVoteAndLosesItWhileOneOfApachesLooksOn() throws Exception {
         makeFiles();
         config.putAll(Map.of(

@@ -7,6 +7,7 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DifferentialTest {
 
-    private static final int OPERATIONS = Integer.getInteger("differential.operations", 6000);
+    private static final int OPERATIONS = Integer.getInteger("differential.operations", Boolean.getBoolean("long") ? 6000 : 1000);
 
     @TempDir
     private Path directory;
@@ -27,6 +28,7 @@ class DifferentialTest {
     }
 
     @Test
+    @Tag("long")
     void quotasThatAreEnforcedRefuseTheSameRequests() throws IOException {
         compare(OPERATIONS / 4, true);
     }

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lists the name, type and labels of the families of ZooKeeper 3.9.5 and its JVM: first for a standalone server, then
  * the additions of each role.
  */
+@Tag("long")
 class DashboardsTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers and test suites wait for a certain line in ZooKeeper's log, and then connect immediately. */
+@Tag("long")
 class ReadyLinesTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -26,6 +26,7 @@ import java.util.Map;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that authenticate with GSSAPI, using tickets of a real KDC: client protocol, section 7.7. */
 @Timeout(120)
+@Tag("long")
 class KerberosLoginTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

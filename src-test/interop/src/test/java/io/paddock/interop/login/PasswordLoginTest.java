@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clients that authenticate with DIGEST-MD5, using the JAAS file from ZooKeeper's manual: client protocol, section 7.7.
  */
 @Timeout(120)
+@Tag("long")
 class PasswordLoginTest {
 
     private static final String USERS = """

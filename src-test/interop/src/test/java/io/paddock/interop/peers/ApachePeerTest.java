@@ -37,12 +37,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Server 2 of three is a port of ours, led by hand; another one is Apache's; the third never runs. */
+@Tag("long")
 class ApachePeerTest {
 
     private static final long OURS = 2;

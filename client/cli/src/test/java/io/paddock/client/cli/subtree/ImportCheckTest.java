@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,6 +161,7 @@ class ImportCheckTest {
 
     @ParameterizedTest(name = "{0} slots")
     @CsvSource({"64", "65536"})
+    @Tag("long")
     void theOrderOfPathsIsCheckedWithAnyAmountOfMemory(long slotsMax) {
         String valid = HEADER
                 + IntStream.range(0, 300)
@@ -186,7 +188,8 @@ class ImportCheckTest {
                 "", "null", "[]", "{}", "{", "}", "[", "]", "\"", "\\", "/", "7", "-", "e9", ",", ":", "\r", "\n", "\0",
                 "\\ud800", "true");
         int accepted = 0;
-        for (int round = 0; round < Integer.getInteger("rounds", 3_000); round++) {
+        int rounds = Integer.getInteger("rounds", Boolean.getBoolean("long") ? 3_000 : 600);
+        for (int round = 0; round < rounds; round++) {
             StringBuilder text = new StringBuilder(forms.get(random.nextInt(2)));
             for (int edits = 1 + random.nextInt(2); edits > 0; edits--) {
                 int at = random.nextInt(text.length());

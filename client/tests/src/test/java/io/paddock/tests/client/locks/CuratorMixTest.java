@@ -31,12 +31,14 @@ import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Paddock's and Curator's recipes in one group. All recipes share each fault, because Curator needs a second or two to reconnect. */
 @PaddockTest
 @Timeout(120)
+@Tag("long")
 class CuratorMixTest {
 
     private TestServer server;

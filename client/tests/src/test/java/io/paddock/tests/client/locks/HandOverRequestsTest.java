@@ -11,6 +11,7 @@ import io.paddock.testing.TestServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The requests for a hand-over do not depend on the number of participants. */
 @PaddockTest
 @Timeout(120)
+@Tag("long")
 class HandOverRequestsTest {
 
     private static TestServer server;

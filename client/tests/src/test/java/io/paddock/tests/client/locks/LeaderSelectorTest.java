@@ -24,12 +24,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The leader selector, with the testing kit's faults. */
 @PaddockTest
 @Timeout(60)
+@Tag("long")
 class LeaderSelectorTest {
 
     private final BlockingQueue<Turn> turns = new LinkedBlockingQueue<>();

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The persistent node and the node cache, with the faults of the testing kit. */
 @PaddockTest
 @Timeout(60)
+@Tag("long")
 class NodeRecipesTest {
 
     private static final Codec<Integer> NUMBER = Codec.text().map(Integer::valueOf, String::valueOf);

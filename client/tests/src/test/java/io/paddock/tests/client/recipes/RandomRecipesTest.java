@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>{@code -Dseed} repeats the choices, though not the threads' timing. {@code -Drecipes.seconds} sets the time with each server.
  */
+@Tag("long")
 class RandomRecipesTest extends ClientSuite {
 
     private static final int SECONDS = Integer.getInteger("recipes.seconds", 6);

@@ -30,6 +30,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @PaddockTest
 @Timeout(120)
 @SuppressWarnings("FutureReturnValueIgnored") // Each test checks the effect of its requests.
+@Tag("long")
 class RecipeScaleTest {
 
     /** Limits for the cost with 200 participants divided by the cost with 20. Quadratic growth gives 100. */

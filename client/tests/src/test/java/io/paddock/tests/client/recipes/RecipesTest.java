@@ -42,9 +42,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recipes while nothing fails, with several clients. */
+@Tag("long")
 class RecipesTest extends ClientSuite {
 
     private static final int ROUNDS = 40;

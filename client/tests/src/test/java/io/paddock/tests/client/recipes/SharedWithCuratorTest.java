@@ -47,6 +47,7 @@ import org.apache.curator.x.discovery.UriSpec;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Counters, barriers, groups, persistent nodes and service discovery, each in one group with Curator's counterpart. */
 @PaddockTest
 @Timeout(120)
+@Tag("long")
 class SharedWithCuratorTest {
 
     private static final RetryNTimes RETRY = new RetryNTimes(1_000, 10);

@@ -14,12 +14,14 @@ import io.paddock.testsupport.network.InFlightMeter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Paddock limits the response to a multiRead to 1/16 of its heap, here 8 MB. */
 @Timeout(60)
+@Tag("long")
 class TreeCacheLargeZnodesTest {
 
     private static final int ZNODES = 24;

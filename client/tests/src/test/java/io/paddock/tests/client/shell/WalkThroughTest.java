@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The walk-through of the specification, cli A.3 and A.4, as somebody types it and as a pipe gives it. */
+@Tag("long")
 class WalkThroughTest {
 
     @TempDir

@@ -9,6 +9,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class LeaderDiskTest {
 
     @ParameterizedTest(name = "limit of {0} MB, backlog written in {1} steps")
     @CsvSource({"64, 50, false", "64, 200, true", "4096, 200, false", "4096, 2000, true"})
+    @Tag("long")
     void aDiskThatMovesIsBorneUnlessItWritesTooLittleInTenSeconds(long roomMb, int steps, boolean resigns) {
         history.allowWaiting(roomMb << 20);
         LeaderDisk disk = new LeaderDisk(Zab.self(1, 3, history), 0);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +158,7 @@ class AdminPortTest {
     }
 
     @Test
+    @Tag("long")
     void aRequestHasToBeWholeInTimeAndAnIdleConnectionEndsQuietly() throws Exception {
         InetSocketAddress address = open("2000"); // This thread has to send within that time.
         assertThat(ask(address, "GET /commands HTTP/1.1\r\nHost:")).startsWith("HTTP/1.1 408 ");

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class TxnLogLargeBatchTest {
 
     /** Batches of any length, in files with and without a limit; a new log continues after the crash. */
     @Test
+    @Tag("long")
     void whatALogCallsForcedOutlastsEveryEnd() throws Exception {
         for (int seed = 0; seed < 40; seed++) {
             Random random = new Random(seed);

@@ -45,7 +45,7 @@ class FileFuzzTest {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.paddock.server.storage");
     private static final Path DATA = Path.of("/data/version-2");
-    private static final long SECONDS = Long.getLong("seconds", 4);
+    private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 4 : 1);
 
     /** Buffers, an empty tree, and what messages take; a packed byte may stand for a thousand. */
     private static final long ALLOCATED_BYTES_FIXED_MAX = 8 << 20;

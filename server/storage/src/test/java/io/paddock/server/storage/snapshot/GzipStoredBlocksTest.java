@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ class GzipStoredBlocksTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Tag("long")
     void whatIsWrittenInAHurryIsOnlyStoredAndAllOfItIsGzip(long seed) throws IOException {
         Random random = new Random(seed);
         byte[] content = new byte[3_000_000];

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole command against servers that are slow, or contradict each other. */
@@ -112,6 +113,7 @@ class StatusCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aSlowServerIsAskedAgainBeforeAnOutageIsReported() throws Exception {
         first.ignoresOnce("srvr");
 

@@ -22,12 +22,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the AdminServer commands of Paddock and ZooKeeper after the same client operations on each. */
+@Tag("long")
 class AdminServerTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -16,10 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The audit log beside Apache's: the same events in the same words. */
+@Tag("long")
 class AuditLogTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

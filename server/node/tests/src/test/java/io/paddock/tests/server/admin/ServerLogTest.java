@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the log of a server says, and what it must not say. */
+@Tag("long")
 class ServerLogTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server's side of search, download, export and import. {@link ConsoleInBrowserTest} covers the page's side. */
+@Tag("long")
 class ConsoleExportTest {
 
     static final List<Acl> CLOSED = List.of(new Acl(Acl.ALL, new AuthId("ip", "192.0.2.1")));

@@ -21,12 +21,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console as people use it. Skipped on a machine without a browser. */
 @EnabledIf(value = "hasBrowser", disabledReason = "needs Chromium or Chrome in /usr/bin")
+@Tag("long")
 class ConsoleInBrowserTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -15,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The access policy at the ports of a running server. */
+@Tag("long")
 class PolicyOfServerTest {
     private static final String HASH = "D/InIHSb7yEEbrWz8b9l71RjZJU=";
     private static final String SUPER = "Authorization: digest super:test";

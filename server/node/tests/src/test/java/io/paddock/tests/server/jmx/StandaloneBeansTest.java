@@ -21,10 +21,12 @@ import javax.management.MBeanAttributeInfo;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the MBeans of standalone Paddock and ZooKeeper servers after the same client operations on each. */
+@Tag("long")
 class StandaloneBeansTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which certificate is presented from a key store that has several. */
+@Tag("long")
 class KeyChoiceTest {
 
     private static final char[] PASSWORD = TestAuthority.PASSWORD.toCharArray();

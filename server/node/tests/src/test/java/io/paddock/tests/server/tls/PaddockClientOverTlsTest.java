@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Paddock's client over TLS: successful connections, and the error messages of failed ones. */
+@Tag("long")
 class PaddockClientOverTlsTest {
 
     @TempDir

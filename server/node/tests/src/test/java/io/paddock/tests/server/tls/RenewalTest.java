@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates are renewed while the server runs. New connections use them, and existing connections stay open. */
+@Tag("long")
 class RenewalTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -34,11 +34,13 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code paddock member} with servers in this JVM. */
+@Tag("long")
 class MemberCommandTest {
     private static final String OPEN = "skipACL=yes";
 

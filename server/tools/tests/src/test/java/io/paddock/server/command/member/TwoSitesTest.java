@@ -31,10 +31,12 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Server 1 is the first site, and the observers 2 and 3 are the second. All run in this JVM. */
+@Tag("long")
 class TwoSitesTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code access}, {@code status} and the doctor say about access policies. */
 @Timeout(240)
+@Tag("long")
 class AccessTest {
     private static final String AUDIT = "mode audit\nend\n";
     private static final Duration PATIENCE = Duration.ofSeconds(60);

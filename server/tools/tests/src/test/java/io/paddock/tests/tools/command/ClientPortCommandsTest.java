@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operators' commands over the client port. The root is open, and a server has no AdminServer unless a test enables it. */
 @Timeout(120)
+@Tag("long")
 class ClientPortCommandsTest {
 
     private static final String SUPER = "digest super:power";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code paddock recover} with real servers and files. */
+@Tag("long")
 class RecoverTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -67,7 +68,6 @@ class RecoverTest {
     }
 
     @Test
-    @Tag("long")
     void observersWithAStaticListTakeOverAndTheOldSiteReturns() throws Exception {
         start(false);
         String all = " --server " + ensemble.connectString();

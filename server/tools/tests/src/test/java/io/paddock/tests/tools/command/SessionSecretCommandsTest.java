@@ -33,12 +33,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What commands, logs and files show of a session secret. */
 @Timeout(300)
+@Tag("long")
 class SessionSecretCommandsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String OLD = "old-secret-".repeat(3);

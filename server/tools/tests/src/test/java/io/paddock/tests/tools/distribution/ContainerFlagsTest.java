@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVM options of a server in a container. The machine has 16 GB, and all sizes are in MB. */
+@Tag("long")
 class ContainerFlagsTest extends WithOneServer {
 
     @ParameterizedTest(name = "limit {0}, ZK_SERVER_HEAP={1}, JVMFLAGS={2}")

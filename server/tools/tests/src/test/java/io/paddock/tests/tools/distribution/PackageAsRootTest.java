@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code etc}, {@code log} and {@code lib}. The configuration {@code one} belongs to root.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the GNU tools that the Debian package uses")
+@Tag("long")
 class PackageAsRootTest extends WithOneServer {
 
     @BeforeEach

@@ -15,9 +15,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator can tell which release runs, and scripts still find ZooKeeper's version where they expect it. */
+@Tag("long")
 class ReportedVersionTest extends WithOneServer {
 
     @Override

@@ -36,10 +36,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both commands against one server, whose root only {@code admin} may administer. Each test has its own subtree. */
+@Tag("long")
 class HistoryCommandTest {
 
     private static final String ADMIN = "digest admin:secret";

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The built-in defaults are for a first try. The test's directory stands for the root of a machine, with Paddock in
  * {@code opt/paddock}. No server runs on the defaults here, because they have a fixed port.
  */
+@Tag("long")
 class BuiltInDefaultsTest {
 
     /** The server's JVM prints its version and exits, so it opens no port even if the script wrongly starts it. */

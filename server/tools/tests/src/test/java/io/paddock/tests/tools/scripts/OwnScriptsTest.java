@@ -13,11 +13,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users' scripts that source {@code zkEnv.sh} or list {@code lib}, as they do with ZooKeeper. */
+@Tag("long")
 class OwnScriptsTest extends WithOneServer {
 
     @Override

@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The scripts read a file from a Windows or classic Mac OS editor just as they read its Unix form. */
+@Tag("long")
 class SavedByWindowsTest extends WithOneServer {
 
     enum Form {

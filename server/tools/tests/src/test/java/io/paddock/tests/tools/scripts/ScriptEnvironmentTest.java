@@ -18,9 +18,11 @@ import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the scripts take from their environment, and the words that need no server. */
+@Tag("long")
 class ScriptEnvironmentTest extends WithOneServer {
 
     private static final String VERSION = "Apache ZooKeeper, version 3.9.5 2026-02-11 20:18 UTC\n";

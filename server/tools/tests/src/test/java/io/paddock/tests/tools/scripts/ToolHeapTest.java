@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tools work in the smallest heap in which a server holds the same tree, and their scripts give them enough. */
+@Tag("long")
 class ToolHeapTest extends WithOneServer {
 
     private static final int CHILDREN = 200_000;

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code zkBackup.sh} with a running server, and after the deletion of a subtree. */
+@Tag("long")
 class ZkBackupScriptTest extends WithOneServer {
 
     @Test

@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code zkServer.sh} where all goes well: start, status, restart, stop. */
+@Tag("long")
 class ZkServerScriptTest extends WithOneServer {
 
     @Test

@@ -11,11 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How {@code zkServer.sh status} finds the port, and what it makes of the answer. A listener of the test plays servers. */
+@Tag("long")
 class ZkServerStatusTest extends WithOneServer {
 
     private static final String NOT_RUNNING = "Error contacting service. It is probably not running.\n";
