@@ -252,9 +252,25 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
-        all.add(process.toHandle());
+        List<ProcessHandle> all = processes();
         call("Browser.close", Map.of());
+        awaitExit(all);
+    }
+
+    /** Also ends a browser that no longer responds. */
+    void kill() {
+        List<ProcessHandle> all = processes();
+        all.forEach(ProcessHandle::destroyForcibly);
+        awaitExit(all);
+    }
+
+    private List<ProcessHandle> processes() {
+        List<ProcessHandle> all = new ArrayList<>(List.of(process.toHandle()));
+        all.addAll(process.descendants().toList());
+        return all;
+    }
+
+    private static void awaitExit(List<ProcessHandle> all) {
         for (ProcessHandle one : all) { // They write into the profile until then.
             one.onExit().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
         }

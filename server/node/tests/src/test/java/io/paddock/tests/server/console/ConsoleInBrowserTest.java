@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console as people use it. Skipped on a machine without a browser. */
@@ -38,6 +39,9 @@ class ConsoleInBrowserTest {
 
     private static final String MAIN = "document.querySelector('main').innerText";
     private static final String DIALOG = "document.querySelector('dialog').innerText";
+
+    @RegisterExtension
+    private static final SharedBrowser SHARED = new SharedBrowser();
 
     @TempDir
     private static Path directory;
@@ -55,21 +59,24 @@ class ConsoleInBrowserTest {
     @BeforeAll
     static void start() throws IOException, InterruptedException {
         server = new ConsoleServer();
-        browser = new Browser(directory.resolve("profile"));
-        browser.size(1200, 800);
-        browser.downloadTo(directory.resolve("downloads"));
-        browser.open(server.url());
     }
 
     @AfterAll
     static void stop() throws IOException, InterruptedException {
-        browser.close();
-        server.close();
-        assertThat(browser.complaints()).isEmpty();
+        try {
+            SHARED.close();
+        } finally {
+            server.close();
+        }
     }
 
     @BeforeEach
-    void connect() throws IOException {
+    void connect() throws IOException, InterruptedException {
+        browser = SHARED.get(directory, started -> {
+            started.size(1200, 800);
+            started.downloadTo(directory.resolve("downloads"));
+            started.open(server.url());
+        });
         client = server.client();
     }
 

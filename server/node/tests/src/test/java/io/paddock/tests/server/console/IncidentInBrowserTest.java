@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -38,6 +39,9 @@ class IncidentInBrowserTest {
     private static final String MAIN = "document.querySelector('main').innerText";
     private static final String LOGIN = "document.getElementById('login').textContent";
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+    @RegisterExtension
+    private static final SharedBrowser SHARED = new SharedBrowser();
 
     @TempDir
     private static Path directory;
@@ -62,21 +66,23 @@ class IncidentInBrowserTest {
             AccessList root = AccessList.empty().anyone(Acl.ALL & ~Acl.ADMIN).digest("admin", "secret", Acl.ALL);
             client.blocking().setAcl("/", root.toList(), -1);
         }
-        browser = new Browser(directory.resolve("profile"));
     }
 
     @AfterAll
     static void stop() throws IOException {
-        browser.close();
-        earlier.close();
-        zooKeeper.close();
-        ensemble.close();
-        assertThat(browser.complaints()).isEmpty();
+        try {
+            SHARED.close();
+        } finally {
+            earlier.close();
+            zooKeeper.close();
+            ensemble.close();
+        }
     }
 
     /** A new page is not logged in. */
     @BeforeEach
-    void openPage() {
+    void openPage() throws IOException, InterruptedException {
+        browser = SHARED.get(directory, started -> {});
         browser.size(1280, 800);
         // After a plain navigation, the browser would cache the old page with its session and its connection.
         browser.value("location.replace('" + ensemble.url(1) + "?" + ++loads + "')");
