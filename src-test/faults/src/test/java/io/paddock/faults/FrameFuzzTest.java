@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FrameFuzzTest {
 
-    private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("seconds", Boolean.getBoolean("long") ? 4 : 2));
+    private static final Duration TIME =
+            Duration.ofSeconds(Integer.getInteger("seconds", Boolean.getBoolean("long") ? 4 : 2));
 
     /** Of one server: what the requests that happen to be valid leave behind must not fill its heap. */
     private static final Duration LIFE_MAX = Duration.ofSeconds(30);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DifferentialTest {
 
-    private static final int OPERATIONS = Integer.getInteger("differential.operations", Boolean.getBoolean("long") ? 6000 : 1000);
+    private static final int OPERATIONS =
+            Integer.getInteger("differential.operations", Boolean.getBoolean("long") ? 6000 : 1000);
 
     @TempDir
     private Path directory;
