@@ -10,12 +10,13 @@ import java.util.function.Consumer;
 public interface RequestListener {
 
     /**
-     * A request is made. Called by the thread that makes it, before anything is sent: what that thread carries, such as a trace, belongs to
-     * the request.
+     * Called for each request before it is sent. The call runs in the thread that makes the request, so it can read
+     * that thread's trace context.
      *
-     * @param path as the caller gave it; null for operations without one
-     * @return is told once how the request has ended, where its caller is told and before him: null, or a {@link ClientException}, or that the
-     *     caller has cancelled it. Only a caller who cancels at that very moment may know first. Null if nobody wants to know
+     * @param path the path as the caller gave it, or null for an operation without a path
+     * @return a callback for the outcome, or null if none is needed. The callback runs once. It gets null after a
+     *     success, a {@link ClientException} after a failure, or the exception of a cancellation. It runs in the thread
+     *     that delivers the result, before the caller gets the result, unless the caller cancels at that moment.
      */
     Consumer<Throwable> onRequest(OpCode operation, String path);
 }

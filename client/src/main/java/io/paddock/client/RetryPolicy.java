@@ -36,7 +36,7 @@ public final class RetryPolicy {
         return new RetryPolicy(ClientBuilder.requirePositive(deadline, "retry deadline"), 20, 2_000);
     }
 
-    /** With other pauses. The pause doubles with each retry of a request, and jitter shortens it by up to half. */
+    /** Returns a copy with other pauses. The pause doubles with each retry of a request, and jitter shortens it by up to half. */
     public RetryPolicy backoff(Duration first, Duration longest) {
         ClientBuilder.requirePositive(first, "first pause");
         ClientBuilder.requirePositive(longest, "longest pause");
@@ -47,11 +47,12 @@ public final class RetryPolicy {
         return new RetryPolicy(deadline, Math.max(1, first.toMillis()), Math.max(1, longest.toMillis()));
     }
 
+    /** Returns how long after a call the client may still retry its request. */
     public Duration deadline() {
         return deadline;
     }
 
-    /** Returns the pause for a request that has had so many retries already. */
+    /** Returns the pause before the next retry, given the number of earlier retries. */
     public Duration pause(int retries, RandomGenerator random) {
         long fullMs = Math.min(pauseMsMax, firstPauseMs << Math.min(retries, Integer.SIZE - 1));
         return Duration.ofMillis(fullMs - random.nextLong(fullMs / 2 + 1));

@@ -48,31 +48,35 @@ public final class SaslLogin {
         this.officialHostNames = officialHostNames;
     }
 
-    /** By DIGEST-MD5, as this user. */
+    /** Returns credentials that authenticate this user with DIGEST-MD5. */
     public static SaslLogin password(String user, String password) {
         return new SaslLogin(JaasSection.ofUser(user, password), PROTOCOL, null, true);
     }
 
     /**
-     * As a section of the JAAS file says that {@code java.security.auth.login.config} names: by DIGEST-MD5 if its module has a
-     * username and a password, by GSSAPI if it is a {@code Krb5LoginModule}.
+     * Returns the credentials in a section of the JAAS file that {@code java.security.auth.login.config} names. The
+     * client uses DIGEST-MD5 if the section has a user name and a password, and GSSAPI if it has a
+     * {@code Krb5LoginModule}.
      *
-     * @throws IllegalArgumentException if there is no such section, or no such file
+     * @throws IllegalArgumentException if the file or the section does not exist
      */
     public static SaslLogin jaas(String section) {
         return new SaslLogin(sectionOf(section), PROTOCOL, null, true);
     }
 
-    /** The same login to servers with this principal, {@code name/host}; the default is {@code zookeeper/<host of the server>}. */
+    /**
+     * Returns a copy for servers with this Kerberos principal, {@code name/host}. The default is
+     * {@code zookeeper/<host of the server>}.
+     */
     public SaslLogin toServer(String principal) {
         return new SaslLogin(section, service, Objects.requireNonNull(principal), officialHostNames);
     }
 
     /**
-     * What the properties of a ZooKeeper client say, {@code zookeeper.sasl.*} and {@code zookeeper.server.principal}; empty if no JAAS
-     * file is named or {@code zookeeper.sasl.client} is false.
+     * Reads ZooKeeper's client properties {@code zookeeper.sasl.*} and {@code zookeeper.server.principal}. The result
+     * is empty if neither a JAAS file nor a section is named, or if {@code zookeeper.sasl.client} is false.
      *
-     * @throws IllegalArgumentException if the file has no section for clients
+     * @throws IllegalArgumentException if the JAAS file lacks the client's section
      */
     public static Optional<SaslLogin> ofProperties(Properties properties) {
         boolean wanted = Boolean.parseBoolean(
@@ -106,9 +110,9 @@ public final class SaslLogin {
     }
 
     /**
-     * Begins to log in to a server. This may wait for a KDC or a name service. Of use to the client only.
+     * Starts to authenticate with a server. May block on the KDC or on DNS. Only the library calls this method.
      *
-     * @throws SaslException if this side cannot; the message says why
+     * @throws SaslException if the client cannot obtain or use its credentials
      */
     public SaslInitiator begin(InetSocketAddress server) throws SaslException {
         JaasLogin current;
@@ -161,15 +165,16 @@ public final class SaslLogin {
         return login;
     }
 
-    /** True if it is time to {@link #keepFresh}. */
+    /** Returns whether the Kerberos ticket is due for {@linkplain #keepFresh renewal}. */
     public boolean isStale() {
         return System.currentTimeMillis() >= renewalMs;
     }
 
     /**
-     * Renews the ticket if its time has come. This may wait for a KDC. Of use to the client only.
+     * Renews the Kerberos ticket if it is due. May block on the KDC. Only the library calls this method.
      *
-     * @throws LoginException if that failed; the ticket may serve some time longer, and in a minute it is time again
+     * @throws LoginException if the renewal fails. The old ticket may still be valid, and the next attempt is due after
+     *     1 minute.
      */
     public synchronized void keepFresh() throws LoginException {
         if (isStale()) {
@@ -190,7 +195,7 @@ public final class SaslLogin {
         return official.equals(address.getHostAddress()) ? given : official; // It has no name there.
     }
 
-    /** Where its secret is, not the secret: for messages. */
+    /** Returns the source of the credentials, without any secret. */
     @Override
     public String toString() {
         return section.where();

@@ -31,21 +31,21 @@ public final class Tls {
         this.values = values;
     }
 
-    /** Trusts the authorities that Java comes with, and shows no certificate. */
+    /** Returns settings that trust the JDK's default CAs and present no client certificate. */
     public static Tls ofPlatform() {
         return new Tls(Map.of());
     }
 
     /**
-     * Trusts servers whose certificate is in this store, or is of an authority in it.
+     * Returns settings that trust a server if its certificate or its CA is in the trust store.
      *
-     * @param password empty for a PEM file
+     * @param password the store's password; empty for a PEM file
      */
     public static Tls trusting(Path trustStore, String password) {
         return ofPlatform().with("trustStore.location", trustStore.toString()).with("trustStore.password", password);
     }
 
-    /** What the properties {@code zookeeper.ssl.*} of a ZooKeeper client say. */
+    /** Returns the settings in ZooKeeper's client properties {@code zookeeper.ssl.*}. */
     public static Tls ofProperties(Properties properties) {
         Map<String, String> values = new HashMap<>();
         for (String name : properties.stringPropertyNames()) {
@@ -56,12 +56,12 @@ public final class Tls {
         return new Tls(values);
     }
 
-    /** Shows the certificate in this store to servers that ask for one: most do. */
+    /** Returns a copy that presents the client certificate in the key store. Servers require one by default. */
     public Tls showing(Path keyStore, String password) {
         return with("keyStore.location", keyStore.toString()).with("keyStore.password", password);
     }
 
-    /** Takes a certificate for whichever host, as long as it is trusted: any server that has one may pose as another. */
+    /** Returns a copy without host name verification. Any holder of a trusted certificate can then pose as a server. */
     public Tls withoutNameCheck() {
         return with("hostnameVerification", "false");
     }

@@ -18,14 +18,23 @@ public final class FragileDisk implements Disk {
 
     /** The operations that modify a disk. */
     public enum Change {
+        /** Creating a file. */
         CREATE,
+        /** Opening an existing file for writing. */
         EDIT,
+        /** Writing to a file. */
         WRITE,
+        /** Truncating a file. */
         TRUNCATE,
+        /** An fsync of a file. */
         FORCE,
+        /** Renaming a file. */
         RENAME,
+        /** Deleting a file. */
         DELETE,
+        /** Creating a directory. */
         CREATE_DIRECTORY,
+        /** An fsync of a directory. */
         FORCE_DIRECTORY
     }
 
@@ -36,26 +45,27 @@ public final class FragileDisk implements Disk {
     /** Null while it works. */
     private volatile Failure failure;
 
+    /** Wraps a disk. The wrapper works normally until {@link #fail} is called. */
     public FragileDisk(Disk disk) {
         this.disk = disk;
     }
 
-    /** Refuses every change from now on, with that message. */
+    /** Makes every later change throw an {@link IOException} with this message. */
     public void fail(String message) {
         fail(message, (change, path) -> true);
     }
 
-    /** Fails from now on, but only for some changes of some files or directories. */
+    /** Makes the later changes that match the predicate throw an {@link IOException} with this message. */
     public void fail(String message, BiPredicate<Change, Path> refuses) {
         failure = new Failure(message, refuses);
     }
 
-    /** Works again. */
+    /** Lets all changes succeed again. */
     public void repair() {
         failure = null;
     }
 
-    /** How often something was refused. */
+    /** Returns the number of changes that this wrapper has failed. */
     public int refusals() {
         return refusals.get();
     }

@@ -64,6 +64,9 @@ public final class PaddockExtension
         }
     }
 
+    /** Creates the extension. JUnit calls this constructor. */
+    public PaddockExtension() {}
+
     @Override
     public void beforeAll(ExtensionContext context) throws IllegalAccessException {
         for (ServerField field : staticFields(context)) {
@@ -195,7 +198,7 @@ public final class PaddockExtension
         return ServerField.isServer(parameter.getParameter().getType());
     }
 
-    /** What a class-wide method was given, its tests are given, too. */
+    /** Returns the server or ensemble for a parameter. Tests share the one that a constructor or a {@code @BeforeAll} method got. */
     @Override
     @SuppressWarnings("deprecation") // As above.
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {

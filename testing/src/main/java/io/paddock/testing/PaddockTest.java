@@ -45,18 +45,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PaddockExtension.class)
 public @interface PaddockTest {
 
-    /** Whether time passes by itself: see {@link TestSetup#realTime}. */
+    /** Whether the servers use the real clock: see {@link TestSetup#realTime}. */
     boolean realTime() default false;
 
     /** Whether clients stay connected through a leader change: see {@link TestSetup#keepConnections}. */
     boolean keepConnections() default false;
 
-    /** Of each {@link TestEnsemble}. */
+    /** The number of voters in each {@link TestEnsemble}. */
     int voters() default 3;
 
-    /** Of each {@link TestEnsemble}. */
+    /** The number of observers in each {@link TestEnsemble}. */
     int observers() default 0;
 
-    /** More of the configuration, as {@code key=value}. */
+    /** Further settings for {@link TestSetup#set}, each as {@code key=value}. */
     String[] config() default {};
 }

@@ -61,17 +61,21 @@ public final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** That many voters, with their data in memory. All of them serve when it returns. */
+    /** Starts at least 2 voters with their data in memory, and returns when all are serving. */
     public static TestEnsemble of(int voters) {
         return of(voters, 0);
     }
 
-    /** Voters and observers. */
+    /** Starts voters and observers with their data in memory, and returns when all are serving. */
     public static TestEnsemble of(int voters, int observers) {
         return of(voters, observers, new TestSetup());
     }
 
-    /** Throws {@link IllegalArgumentException} with all that is wrong with the setup. */
+    /**
+     * Starts voters and observers with these settings, and returns when all are serving.
+     *
+     * @throws IllegalArgumentException if a setting is invalid, or there are fewer than 2 voters
+     */
     public static TestEnsemble of(int voters, int observers, TestSetup setup) {
         return new TestEnsemble(setup, voters, observers);
     }
@@ -96,17 +100,17 @@ public final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** For a client that may use all of them. */
+    /** Returns a connect string that lists all servers. */
     public String connectString() {
         return members.stream().map(TestServer::connectString).collect(Collectors.joining(","));
     }
 
-    /** All, in the order of their numbers; observers are the last. */
+    /** Returns all servers in the order of their IDs. The observers come last. */
     public List<TestServer> servers() {
         return List.copyOf(members);
     }
 
-    /** The server with that number, from 1. */
+    /** Returns the server with this ID. IDs start at 1. */
     public TestServer server(long id) {
         if (id < 1 || id > members.size()) {
             throw new IllegalArgumentException(
@@ -115,7 +119,11 @@ public final class TestEnsemble implements AutoCloseable {
         return members.get((int) id - 1);
     }
 
-    /** The one that leads now; waits for it if there is an election. */
+    /**
+     * Returns the leader, and waits for an election if necessary.
+     *
+     * @throws IllegalStateException if there is no leader within 60 s
+     */
     public TestServer leader() {
         await("there is no leader", () -> tryLeader() != null);
         TestServer found = tryLeader();
@@ -133,7 +141,11 @@ public final class TestEnsemble implements AutoCloseable {
         return null;
     }
 
-    /** One that follows; waits as {@link #leader} does. */
+    /**
+     * Waits for a {@link #leader}, and returns one of the followers.
+     *
+     * @throws IllegalStateException if no follower is serving
+     */
     public TestServer follower() {
         TestServer leader = leader();
         for (TestServer member : members) {
@@ -146,7 +158,11 @@ public final class TestEnsemble implements AutoCloseable {
         throw new IllegalStateException("No follower is serving");
     }
 
-    /** Returns when there is a leader and every server that runs and is not cut off serves. */
+    /**
+     * Waits until there is a leader and all servers are serving, except those that are stopped or cut off.
+     *
+     * @throws IllegalStateException if that takes more than 60 s
+     */
     public void awaitServing() {
         await(
                 "not all servers are serving",
@@ -168,7 +184,7 @@ public final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** As {@link TestServer#passTime}, for all of them. */
+    /** Advances the clock of all servers: see {@link TestServer#passTime}. */
     public void passTime(Duration duration) {
         leader().passTime(duration);
     }
@@ -180,8 +196,8 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     /**
-     * The network between this server and the others breaks. Clients still reach it: they are disconnected when it has noticed, and go elsewhere.
-     * If it has led, the others elect another leader.
+     * Partitions a server from the other servers. Clients can still reach it, and it disconnects them when it notices
+     * the partition. If it was the leader, the other servers elect a new one.
      */
     public void cutOff(TestServer member) {
         member.journal().add("test", "cuts server " + member.id() + " off from the others");
@@ -189,21 +205,21 @@ public final class TestEnsemble implements AutoCloseable {
         member.memberWires().cutOff();
     }
 
-    /** Ends {@link #cutOff}: the server finds the others again. */
+    /** Ends the partition that {@link #cutOff} began, so that the server can rejoin. */
     public void reconnect(TestServer member) {
         member.journal().add("test", "connects server " + member.id() + " with the others");
         member.memberWires().connect();
         cutOff.remove(member);
     }
 
-    /** What happened last at each server. */
+    /** Returns the {@linkplain TestServer#lastWords latest events} of all servers. */
     public String lastWords() {
         return members.stream()
                 .map(member -> "Server " + member.id() + ":\n" + member.lastWords())
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Ends all of them, and gives their ports back. */
+    /** Stops all servers and releases their ports. */
     @Override
     public void close() {
         members.forEach(TestServer::close);

@@ -82,12 +82,16 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** A server that is alone, with its data in memory. */
+    /** Starts a standalone server with its data in memory. */
     public static TestServer start() {
         return start(new TestSetup());
     }
 
-    /** Throws {@link IllegalArgumentException} with all that is wrong with the setup. */
+    /**
+     * Starts a standalone server with these settings.
+     *
+     * @throws IllegalArgumentException if a setting is invalid; the message lists all errors
+     */
     public static TestServer start(TestSetup setup) {
         return FirstStart.beside(() -> started(setup));
     }
@@ -163,21 +167,22 @@ public final class TestServer implements AutoCloseable {
         memberWires.cutOff();
     }
 
-    /** What a client is told to connect: {@code 127.0.0.1:port}. */
+    /** Returns the connect string for clients, {@code 127.0.0.1:port}. */
     public String connectString() {
         return HeldPort.HOST + ":" + port.number();
     }
 
+    /** Returns the client port, which stays the same after a restart. */
     public int port() {
         return port.number();
     }
 
-    /** Its number in its ensemble; 0 if it is alone. */
+    /** Returns the server's ID in its ensemble, or 0 for a standalone server. */
     public long id() {
         return sid;
     }
 
-    /** Whether clients are served now. */
+    /** Returns whether the server is running and serving clients. */
     public boolean isServing() {
         EmbeddedServer running = server;
         return running != null && running.isServing();
@@ -198,11 +203,11 @@ public final class TestServer implements AutoCloseable {
     // Time.
 
     /**
-     * Lets time pass, at once: sessions whose clients are gone expire, znodes outlive their TTL, empty containers go, each when it is due and in
-     * that order. Sessions whose clients are connected live on, as those would have been heard all the time. In an ensemble time passes
-     * for all members.
+     * Advances the clock without waiting. The sessions of disconnected clients expire, and expired TTL znodes and empty
+     * containers are deleted, each at its due time. The sessions of connected clients stay alive. In an ensemble, the
+     * clock advances on all servers.
      *
-     * @throws IllegalStateException if time passes by itself here
+     * @throws IllegalStateException if the server uses {@linkplain TestSetup#realTime the real clock}
      */
     public void passTime(Duration duration) {
         if (time == null) {
@@ -237,17 +242,17 @@ public final class TestServer implements AutoCloseable {
 
     // Faults.
 
-    /** The sessions that are open, by number. */
+    /** Returns the IDs of the open sessions, in ascending order. */
     public Set<Long> sessions() {
         return ManualTime.await(inside().replicaThread()
                 .ask(replica -> new TreeSet<>(replica.tree().sessions().keySet())));
     }
 
     /**
-     * This session expires now: its ephemerals are gone when the call returns, and its client is disconnected and learns the reason when it comes
-     * back.
+     * Expires the session with this ID. Its ephemeral znodes are gone when the call returns. Its client is
+     * disconnected, and learns of the expiry when it reconnects.
      *
-     * @param session as clients know it
+     * @throws IllegalArgumentException if no such session is open
      */
     public void expire(long session) {
         Set<Long> open = sessions();
@@ -265,7 +270,7 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** All sessions expire now, in the order of their numbers. */
+    /** Expires all sessions, in the order of their IDs. */
     public void expireAll() {
         sessions().forEach(this::expire);
     }
@@ -274,53 +279,56 @@ public final class TestServer implements AutoCloseable {
         return sessions.stream().map(id -> "0x" + Long.toHexString(id)).toList().toString();
     }
 
-    /** All clients are disconnected now. Their sessions live on, and they may come back at once. */
+    /** Disconnects all clients. They keep their sessions, and can reconnect at once. */
     public void breakConnections() {
         journal.add("test", "breaks all connections");
         wires.breakAll();
     }
 
-    /** The connection whose client makes the next write breaks before the server has read it: the write never happens. */
+    /** Breaks the connection that sends the next write, before the server reads the request. That request has no effect. */
     public void breakBeforeNextWrite() {
         wires.breakAt(Break.BEFORE_WRITE);
     }
 
-    /** The connection whose client makes the next write breaks before the answer: the write happens, and its client is not told. */
+    /**
+     * Breaks the connection that sends the next write, before the response. The server executes the write, but the
+     * response is lost.
+     */
     public void breakBeforeNextAnswer() {
         wires.breakAt(Break.BEFORE_ANSWER);
     }
 
-    /** The connection whose client makes the next write breaks right behind the answer. */
+    /** Breaks the connection that sends the next write, right after the response. */
     public void breakAfterNextAnswer() {
         wires.breakAt(Break.AFTER_ANSWER);
     }
 
     /**
-     * The server falls silent, as if its machine stood still or a cable was pulled: connections stay open, new ones are accepted, nothing is
-     * read and nothing is said until {@link #speakAgain}. Clients find out by themselves, after two thirds of their session timeout in
-     * most libraries.
+     * Freezes the client connections, as if the machine had paused. The server accepts connections and keeps them open,
+     * but reads and sends nothing until {@link #speakAgain}. Most client libraries disconnect after two thirds of the
+     * session timeout.
      */
     public void fallSilent() {
         journal.add("test", "freezes the server's connections");
         wires.silence();
     }
 
-    /** Ends {@link #fallSilent}: what was under way arrives. */
+    /** Ends {@link #fallSilent}, and delivers the delayed requests and responses. */
     public void speakAgain() {
         journal.add("test", "unfreezes the server's connections");
         wires.speak();
     }
 
     /**
-     * The disk fails at the next write: the server acknowledges nothing any more and ends, as its process would. What was acknowledged before is
-     * there after {@link #startAgain}, which also repairs the disk.
+     * Makes the disk fail at the next write. The server then acknowledges no more writes, and stops serving.
+     * {@link #startAgain} repairs the disk, which still has all acknowledged writes.
      */
     public synchronized void failDisk() {
         journal.add("test", "makes the disk fail");
         disk.fail("Input/output error");
     }
 
-    /** Ends it at once, as a process that is killed: what was not answered may have happened or not. */
+    /** Stops the server at once, like {@code kill -9}. A write without a response may or may not have taken effect. */
     public synchronized void kill() {
         if (server != null) {
             journal.add("test", "kills the server");
@@ -332,7 +340,7 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** Ends it in order. Does nothing if it does not run. */
+    /** Stops the server gracefully. Does nothing if the server is not running. */
     public synchronized void stop() {
         if (server != null) {
             journal.add("test", "stops the server");
@@ -343,7 +351,11 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** Starts it again on its data and its port. It is killed before, if it runs. */
+    /**
+     * Restarts the server with the same data and port. Kills the server first if it is running.
+     *
+     * @throws IllegalStateException if the server was closed
+     */
     public synchronized void startAgain() {
         if (closed) {
             throw new IllegalStateException("The server was closed: its port is released and it cannot be restarted");
@@ -362,12 +374,12 @@ public final class TestServer implements AutoCloseable {
         return journal;
     }
 
-    /** What happened last, a line each: who came, asked, was answered and went, and what the test did. */
+    /** Returns the latest events, one per line: connections, requests, responses and the test's actions. */
     public String lastWords() {
         return journal.text();
     }
 
-    /** Ends it, and gives its port back. Data in memory are gone. Does nothing the second time. */
+    /** Stops the server and releases its port. Data in memory is lost. A second call does nothing. */
     @Override
     public synchronized void close() {
         if (!closed) {

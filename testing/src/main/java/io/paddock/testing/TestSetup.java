@@ -23,6 +23,7 @@ public final class TestSetup {
     private Path directory;
     private boolean realTime;
 
+    /** Creates the default settings. */
     public TestSetup() {
         config.put("tickTime", "500");
         config.put("minSessionTimeout", "100");
@@ -39,19 +40,19 @@ public final class TestSetup {
         config.put(KEEP_CONNECTIONS, "false");
     }
 
-    /** A key of {@code zoo.cfg}, or one that servers take as a system property. */
+    /** Sets a key of {@code zoo.cfg}, or a key that is otherwise a system property. */
     public TestSetup set(String key, String value) {
         config.put(key, value);
         return this;
     }
 
-    /** Data are kept there, and found there by the next server. Members of an ensemble have a folder each in it. */
+    /** Stores the data in this directory, where a later server finds it again. Each server of an ensemble gets a subdirectory. */
     public TestSetup directory(Path folder) {
         directory = folder.toAbsolutePath();
         return this;
     }
 
-    /** Time passes by itself, as in production: sessions expire, TTLs end and containers go when they are due, and not before. */
+    /** Uses the real clock for sessions, TTL znodes and containers, as in production. {@link TestServer#passTime} then fails. */
     public TestSetup realTime() {
         realTime = true;
         return this;

@@ -19,6 +19,7 @@ public interface Codec<T> {
     /** One direction of a codec. It may throw {@link IOException}, as JSON and Protobuf libraries do. */
     @FunctionalInterface
     interface Conversion<A, B> {
+        /** Converts the input, or throws an exception if it is invalid. */
         B apply(A input) throws IOException;
     }
 

@@ -70,7 +70,7 @@ public final class Counter {
     /** The changes that wait for the next write. Guarded by the map's lock for its key. */
     private record Backlog(List<Change> changes) {}
 
-    /** The number is 0 while the znode is missing. The first change creates the znode. */
+    /** Creates a counter at this path. The number is 0 while the znode is missing, and the first change creates the znode. */
     public Counter(Client client, String path) {
         this(client, path, Layout.TEXT);
     }

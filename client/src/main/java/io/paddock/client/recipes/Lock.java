@@ -45,7 +45,7 @@ public final class Lock {
 
     private final Lock reentrant;
 
-    /** Holders and waiters are the children of this path, which is created when needed. */
+    /** Creates a lock without acquiring it. Holders and waiters are the children of this path, which is created when needed. */
     public Lock(Client client, String path) {
         this(Znodes.steps(client), Place.source(Znodes.steps(client), path, Place.Kind.LOCK));
     }

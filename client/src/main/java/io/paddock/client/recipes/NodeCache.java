@@ -71,6 +71,7 @@ public final class NodeCache<T> implements AutoCloseable {
         listeners.add(listener);
     }
 
+    /** Removes a listener. It may still get a value that is being delivered. */
     public void removeListener(Consumer<Optional<T>> listener) {
         listeners.remove(listener);
     }

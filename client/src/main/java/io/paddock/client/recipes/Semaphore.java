@@ -24,7 +24,7 @@ public final class Semaphore {
     private final int leasesMax;
 
     /**
-     * The semaphore's znodes are below this path, which is created when needed.
+     * Creates a semaphore whose znodes are below this path. The path is created when needed.
      *
      * @param leasesMax the limit, which the server does not store: all clients must use the same
      */

@@ -7,10 +7,14 @@ public final class TlsProblem extends IOException {
 
     private static final long serialVersionUID = 1;
 
+    /** The description of the error. */
     private final String text;
+    /** The configuration key. */
     private final String key;
+    /** The description of a valid value. */
     private final String expected;
 
+    /** Creates an exception from the configuration key, a description of the error, and a description of a valid value. */
     public TlsProblem(String key, String text, String expected) {
         super(text + " (" + key + "; expected " + expected + ")");
         this.text = text;
@@ -18,17 +22,17 @@ public final class TlsProblem extends IOException {
         this.expected = expected;
     }
 
-    /** What is wrong, without key and remedy. */
+    /** Returns the description of the error, without the key and the remedy. */
     public String text() {
         return text;
     }
 
-    /** The key that is to blame, with its prefix: {@code ssl.keyStore.location}. */
+    /** Returns the key with the wrong value, including its prefix, such as {@code ssl.keyStore.location}. */
     public String key() {
         return key;
     }
 
-    /** What would be right, as a clause. */
+    /** Returns a description of a valid value. */
     public String expected() {
         return expected;
     }

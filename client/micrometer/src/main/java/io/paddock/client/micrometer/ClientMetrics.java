@@ -46,7 +46,11 @@ public final class ClientMetrics implements RequestListener, SessionListener {
     /** For an application that registers this object as a listener itself, instead of calling {@link #on}. */
     private final SessionListener ownSession = new SessionMeters();
 
-    /** @param client what the meters call this client: one of few names */
+    /**
+     * Registers the meters for one client name.
+     *
+     * @param client the value of the tag {@code client}; use only a few different names
+     */
     public ClientMetrics(MeterRegistry registry, String client) {
         this.registry = registry;
         this.tags = Tags.of("client", client);

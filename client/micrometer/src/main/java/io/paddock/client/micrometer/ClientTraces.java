@@ -18,11 +18,12 @@ public final class ClientTraces implements RequestListener {
 
     private final ObservationRegistry registry;
 
+    /** Creates a listener that reports its observations to the registry. */
     public ClientTraces(ObservationRegistry registry) {
         this.registry = registry;
     }
 
-    /** Has it see the client that this builder opens. */
+    /** Traces every client that the builder opens, and returns the builder. */
     public ClientBuilder on(ClientBuilder builder) {
         return builder.requestListener(this);
     }

@@ -26,17 +26,17 @@ public final class Configuration {
     private Path file;
     private boolean readsSystemProperties = true;
 
-    /** Everything as when nobody configures it; {@code dataDir} has to be set. */
+    /** Creates a configuration with the default values. The caller must set {@link #dataDir}. */
     public Configuration() {}
 
-    /** The configuration in a file, as a server process reads it. */
+    /** Returns a configuration from a {@code zoo.cfg}. The server reads the file when it starts. */
     public static Configuration of(Path zooCfg) {
         Configuration configuration = new Configuration();
         configuration.file = zooCfg;
         return configuration;
     }
 
-    /** Every entry as by {@link #set}. */
+    /** Returns a configuration with these entries, as if each had been passed to {@link #set}. */
     public static Configuration of(Properties entries) {
         Configuration configuration = new Configuration();
         for (String key : entries.stringPropertyNames()) {
@@ -45,23 +45,23 @@ public final class Configuration {
         return configuration;
     }
 
-    /** A key of {@code zoo.cfg}, or one that a server process takes as {@code -D} only, such as {@code jute.maxbuffer}. */
+    /** Sets a key of {@code zoo.cfg}, or a key that is otherwise a system property, such as {@code jute.maxbuffer}. */
     public Configuration set(String key, String value) {
         values.put(key, value);
         return this;
     }
 
-    /** Where data are kept: {@code dataDir}. */
+    /** Sets {@code dataDir}, the directory in which the server stores its data. */
     public Configuration dataDir(Path directory) {
         return set("dataDir", directory.toString());
     }
 
-    /** Where clients connect: {@code clientPort}; 0 for one that the operating system chooses. */
+    /** Sets {@code clientPort}. With 0, the operating system chooses a free port. */
     public Configuration clientPort(int port) {
         return set("clientPort", Integer.toString(port));
     }
 
-    /** Nothing that this process was started with counts. */
+    /** Makes this configuration ignore the JVM's system properties. */
     public Configuration withoutSystemProperties() {
         readsSystemProperties = false;
         return this;

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>Its loggers are named after its classes, all below {@code io.paddock.server}. Any thread may call it.
+ * <p>It logs through slf4j, below {@code io.paddock.server}. Thread-safe.
  */
 public final class EmbeddedServer implements AutoCloseable {
 
@@ -46,26 +46,30 @@ public final class EmbeddedServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server that tells the log if it cannot go on. Returns when its port is open; a server that is alone serves by then, a
-     * member serves when it has found the others: see {@link #awaitServing}.
+     * Starts a server, and returns when its ports are open. A standalone server is then serving. A server in an
+     * ensemble first needs a quorum; see {@link #awaitServing}. A later fatal error is logged, and {@link #failure}
+     * returns it.
      *
-     * @throws InvalidConfiguration if there is something wrong with the configuration
-     * @throws IOException if a port cannot be had. Data that cannot be used are told by an exception of the storage room. Nothing is left
-     *     running then
+     * <p>A failed start leaves nothing running. If the data directory is locked, unreadable or corrupt, the start can
+     * fail with an unchecked exception whose message describes the problem.
+     *
+     * @throws InvalidConfiguration if the configuration is invalid
+     * @throws IOException if a port cannot be bound
      */
     public static EmbeddedServer start(Configuration configuration) throws IOException {
         return start(configuration, (thread, cause) -> {});
     }
 
     /**
-     * The same, and somebody is told if the server cannot go on, after a failure of its disk for example. It acknowledges nothing any more by
-     * then. Who is told may {@link #close} it, by another thread, and start another one.
+     * Starts a server like {@link #start(Configuration)}, and calls the handler after a fatal error, such as a disk
+     * failure. The server then acknowledges no more writes. The application may {@link #close} it and start a new
+     * server, but not in the handler's thread.
      */
     public static EmbeddedServer start(Configuration configuration, FatalHandler onFailure) throws IOException {
         return start(configuration, onFailure, Machine.real());
     }
 
-    /** The same on another disk, by another clock or over other wires: for tests. */
+    /** Starts a server with a test's disk, clock and network. This method is not public API. */
     public static EmbeddedServer start(Configuration configuration, FatalHandler onFailure, Machine machine)
             throws IOException {
         try {
@@ -98,7 +102,13 @@ public final class EmbeddedServer implements AutoCloseable {
         return new EmbeddedServer(server, failure, changes);
     }
 
-    /** Returns when clients are served. Throws {@link TimeoutException} if they are not after that time. */
+    /**
+     * Waits until the server {@linkplain #isServing is serving}. An interrupt does not end the wait, and the thread
+     * keeps its interrupt status.
+     *
+     * @throws TimeoutException if the server is not serving within the limit
+     * @throws IllegalStateException if the server has had a fatal error
+     */
     public void awaitServing(Duration limit) throws TimeoutException {
         long startNanos = System.nanoTime();
         boolean interrupted = false;
@@ -134,23 +144,31 @@ public final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    /** Whether clients are served now. */
+    /** Returns whether the server is serving clients. Read-only mode does not count. */
     public boolean isServing() {
         Mode mode = server.mode();
         return failure() == null && mode != Mode.NOT_SERVING && mode != Mode.READ_ONLY;
     }
 
-    /** What a client is told to connect, as {@code host:port}. Throws {@link IllegalStateException} without a {@code clientPort}. */
+    /**
+     * Returns the connect string for clients, as {@code host:port}.
+     *
+     * @throws IllegalStateException if no {@code clientPort} is configured
+     */
     public String connectString() {
         return text(clientAddress(), "clientPort");
     }
 
-    /** The same for clients that speak TLS: the {@code secureClientPort}. */
+    /**
+     * Returns the connect string for TLS clients, as {@code host:port}.
+     *
+     * @throws IllegalStateException if no {@code secureClientPort} is configured
+     */
     public String secureConnectString() {
         return text(server.parts().clients().secureAddress(), "secureClientPort");
     }
 
-    /** Where clients connect; null if no {@code clientPort} is configured. */
+    /** Returns the address of the client port, or null if no {@code clientPort} is configured. */
     public InetSocketAddress clientAddress() {
         return server.clientAddress();
     }
@@ -164,26 +182,26 @@ public final class EmbeddedServer implements AutoCloseable {
         return (name.indexOf(':') < 0 ? name : "[" + name + "]") + ":" + address.getPort();
     }
 
-    /** Why it cannot go on; null while it can. */
+    /** Returns the server's fatal error, or null if it has had none. */
     public Throwable failure() {
         return failure.get();
     }
 
-    /** The server itself, for tests that reach into it. No part of it is promised. */
+    /** Returns the internal server, for Paddock's tests. This method is not public API. */
     public PaddockServer server() {
         return server;
     }
 
     /**
-     * Ends it: nothing new is taken, what was taken is made durable and answered, then its connections, ports, files and threads end. Sessions
-     * stay on disk. Does nothing the second time.
+     * Stops the server gracefully. The server completes the writes that it has accepted, and releases its connections,
+     * ports, files and threads. Sessions stay on disk. A second call does nothing.
      */
     @Override
     public void close() {
         end(server::stop);
     }
 
-    /** As {@link #close}, but what is under way is neither made durable nor answered: for tests. */
+    /** Stops the server without completing the requests in flight, so that a test can imitate a crash. */
     public void kill() {
         end(server::halt);
     }
