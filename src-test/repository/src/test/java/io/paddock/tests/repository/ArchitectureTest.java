@@ -132,7 +132,7 @@ class ArchitectureTest {
                 .resideInAPackage(SERVER + ".")
                 .should()
                 .resideInAnyPackage(withSubpackages(SERVER, known))
-                .because("a new package needs a line in ArchitectureTest and one in docs/internals/architecture.md")
+                .because("a new package needs a line in ArchitectureTest and a package-info.java")
                 .check(OURS);
     }
 
