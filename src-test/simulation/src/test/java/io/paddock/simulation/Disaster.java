@@ -10,6 +10,7 @@ import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.history.HistoryReport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class Disaster {
         boolean finished = runTool(
                 survivor,
                 crashAfter,
-                () -> recovery.apply(disk, epoch, members, list -> {
+                () -> recovery.apply(disk, epoch, survivor.clock().wallMs(), members, list -> {
                     disk.forceDirectory(SimStorage.DIRECTORY);
                     survivor.edit(list);
                     written.add(list);
@@ -125,7 +126,7 @@ final class Disaster {
                 peer.ensemble().peers(), voters, stage.simulation().world().membersChange(), epoch);
         QuorumRecovery recovery = new QuorumRecovery(
                 disk.durableCopy(), SimStorage.DIRECTORIES, peer.storage().reloadOptions());
-        runTool(peer, NO_CRASH, () -> recovery.apply(disk, epoch, members, peer::edit));
+        runTool(peer, NO_CRASH, () -> recovery.apply(disk, epoch, peer.clock().wallMs(), members, peer::edit));
         peer.replacedOffline(witness.abandons(Zxid.of(epoch, 0)));
     }
 
@@ -134,6 +135,12 @@ final class Disaster {
      * preview that would abandon the chosen recovery.
      */
     boolean join(SimPeer peer, SimPeer source, boolean discard, int crashAfter) throws IOException {
+        return joinOnce(peer, source, discard, crashAfter)
+                || (crashAfter != NO_CRASH && joinOnce(peer, source, discard, NO_CRASH));
+    }
+
+    /** The same, but the operator repeats only a join that was moving the data aside. */
+    boolean joinOnce(SimPeer peer, SimPeer source, boolean discard, int crashAfter) throws IOException {
         peer.kill("joins");
         peer.storage().crash();
         SimDisk disk = peer.storage().disk();
@@ -154,12 +161,22 @@ final class Disaster {
             }
             return false;
         }
-        peer.edit(source.ensemble());
-        if (effect == RecoveryJoin.Effect.KEEPS_DATA) {
-            return true;
+        boolean movesData = effect != RecoveryJoin.Effect.KEEPS_DATA;
+        if (movesData) {
+            peer.emptiedOffline();
         }
-        peer.emptiedOffline();
-        return runTool(peer, crashAfter, () -> join.setDataAside(disk)) || join(peer, source, discard, NO_CRASH);
+        HistoryReport report = source.replica().historyReport();
+        peer.trace(() -> "joins " + source + ": " + effect + ", " + report);
+        witness.joins(peer, 0);
+        QuorumRecovery.MemberWriter writer = list -> {
+            disk.forceDirectory(SimStorage.DIRECTORY);
+            peer.edit(list);
+            if (join.state() != null) {
+                witness.joins(peer, report.recovery().epoch());
+            }
+        };
+        return runTool(peer, crashAfter, () -> join.apply(disk, peer.sid(), report, effect, source.ensemble(), writer))
+                || (movesData && joinOnce(peer, source, discard, NO_CRASH));
     }
 
     /** After a power failure during a transfer, only the files tell which snapshot a server has. */

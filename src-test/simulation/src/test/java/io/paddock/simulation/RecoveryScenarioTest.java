@@ -11,6 +11,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.OtherHistories;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.storage.recovery.EpochFiles;
+import io.paddock.server.storage.recovery.JoinFile;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.Looking;
@@ -101,6 +102,9 @@ class RecoveryScenarioTest {
             stage.boot(2, 3);
             stage.pass(1_000);
             disaster.requireEpochContained();
+            stage.peer(3).crash(); // An old majority that serves newer data would refuse the recovery.
+            stage.boot(1);
+            disaster.requireRecovered(peers.subList(0, 2));
             requireAllRecovered();
         }
     }
@@ -163,13 +167,228 @@ class RecoveryScenarioTest {
 
     @Test
     void anOldMajorityYieldsAndKeepsItsFiles() throws IOException {
+        start(3, 0, 1);
+        stage.peer(1).crash();
+        recover(1, ALL);
+        requireAllRecovered();
+        assertThat(stage.peer(2).storage().files()).contains("before-restore-1");
+    }
+
+    /** Server 1 is recovered twice and stays down. The others serve again. */
+    private void serveAfterRecovery() throws IOException {
+        disaster.recoverInVain(stage.peer(1), ALL, 5_000);
+        disaster.recoverInVain(stage.peer(1), ALL, 10_000);
+        stage.boot(2, 3);
+        assertThat(disaster.tryLock(stage.leaderOf(2, 3))).isPositive();
+    }
+
+    @Test
+    void aLateSurvivorReplacesNoServingEnsembleWhateverItsClockSays() throws IOException {
+        loseEnsemble();
+        stage.peer(1).clock().jumpWall(3_600_000);
+        serveAfterRecovery();
+        stage.boot(1);
+        stage.pass(30_000);
+
+        disaster.requireRecovered(peers.subList(1, 3));
+        assertThat(otherHistories(1)).contains(new OtherHistories.Server(3, 0, true, true));
+    }
+
+    @Test
+    void writesSinceARecoverySurviveARestartTogetherWithItsSurvivor() throws IOException {
+        loseDynamicEnsemble();
+        serveAfterRecovery();
+        peers.forEach(SimPeer::crash);
+        stage.boot(1, 2);
+        stage.pass(30_000);
+        stage.boot(3);
+
+        disaster.requireRecovered(peers.subList(1, 3));
+        assertThat(join(1, 2, true)).isTrue();
+        requireAllRecovered();
+    }
+
+    @Test
+    void aRefusedRecoveryGetsNoQuorumFromANewDisk() throws IOException {
+        loseEnsemble();
+        serveAfterRecovery();
+        stage.boot(1);
+        stage.pass(5_000);
+        stage.peer(3).wipe();
+        stage.boot(3);
+        stage.pass(60_000);
+
+        assertThat(peers).noneMatch(SimPeer::serves);
+    }
+
+    @Test
+    void aJoinGivesUpTheWritesSinceARecovery() throws IOException {
         loseEnsemble();
         recover(1, ALL);
         stage.boot(2, 3);
         disaster.tryLock(stage.leaderOf(2, 3));
         disaster.giveUp();
+        stage.boot(1);
+        stage.pass(5_000);
+        assertThat(join(2, 1, false)).isTrue();
+        assertThat(join(3, 1, false)).isTrue();
+
         requireAllRecovered();
-        assertThat(stage.peer(2).storage().files()).contains("before-restore-1");
+    }
+
+    @Test
+    void aRepeatedRecoveryReplacesAnEnsembleThatNewDisksHaveStarted() throws IOException {
+        loseEnsemble();
+        recover(1, ALL);
+        recover(1, ALL);
+        for (SimPeer peer : peers.subList(1, 3)) {
+            peer.wipe();
+            peer.storage().initialize();
+            peer.boot();
+        }
+        stage.session(stage.leaderOf(2, 3));
+
+        requireAllRecovered();
+    }
+
+    /** Server 1 has been recovered with these voters. It runs, but only the operator's commands reach it. */
+    private void recoverOutOfReach(List<Long> voters) throws IOException {
+        peers.forEach(SimPeer::crash);
+        recover(1, voters);
+        stage.isolate(1);
+        stage.boot(1);
+    }
+
+    private void requireNoLeaderAmong(long... sids) {
+        stage.boot(sids);
+        stage.pass(8_000);
+        assertThat(peers).noneMatch(SimPeer::serves);
+    }
+
+    @Test
+    void joinedServersElectNoLeaderOnTheOldHistoryAfterACrashAtEveryStep() throws IOException {
+        boolean finished = false;
+        for (int step = 0; !finished; step++) {
+            start(3, 2, 1);
+            recoverOutOfReach(List.of(1L, 4L, 5L));
+            disaster.joinOnce(stage.peer(4), stage.peer(1), false, step);
+            finished = disaster.joinOnce(stage.peer(5), stage.peer(1), false, step);
+            requireNoLeaderAmong(4, 5);
+        }
+        stage.mend();
+        disaster.requireRecovered(peers.subList(3, 5));
+        assertThat(stage.peer(4).storage().files()).contains("before-restore-1").doesNotContain(JoinFile.NAME);
+    }
+
+    @Test
+    void joinedServersWithNewDisksStartNoEmptyEnsemble() throws IOException {
+        loseEnsemble();
+        recoverOutOfReach(ALL);
+        for (SimPeer peer : peers.subList(1, 3)) {
+            peer.wipe();
+            peer.storage().initialize();
+            join(peer.sid(), 1, false);
+        }
+        requireNoLeaderAmong(2, 3);
+
+        stage.mend();
+        requireAllRecovered();
+    }
+
+    @Test
+    void anEmptyVoterThatEveryQuorumNeedsVotesAfterAJoin() throws IOException {
+        loseEnsemble();
+        recover(1, List.of(1L, 2L));
+        restartWith(stage.peer(1).ensemble(), 1, 2, 3);
+        requireAllRecovered();
+        stage.peer(2).wipe();
+        assertThat(join(2, 1, false)).isTrue();
+
+        requireAllRecovered();
+    }
+
+    @Test
+    void aJoinedServerCanReplaceALostSurvivor() throws IOException {
+        loseEnsemble();
+        disaster.useEpoch(90_000);
+        recoverOutOfReach(ALL);
+        join(2, 1, false);
+        join(3, 1, false);
+        stage.peer(1).wipe();
+        stage.mend();
+        disaster.useEpoch(0);
+        recover(2, ALL);
+
+        requireAllRecovered();
+    }
+
+    @Test
+    void aSecondJoinUndoesAJoinToTheWrongServer() throws IOException {
+        start(5, 0, 1);
+        stage.peer(1).crash();
+        disaster.recoverInVain(stage.peer(1), ALL, 9_000);
+        stage.isolate(1);
+        stage.boot(1);
+        assertThat(join(2, 1, false)).isTrue();
+        stage.leaderOf(3, 4, 5);
+        assertThat(join(2, 3, false)).isTrue();
+        stage.boot(2);
+
+        disaster.requireRecovered(peers.subList(1, 5));
+    }
+
+    @Test
+    void aNewDiskThatHasJoinedAServedRecoveryFetchesNoOther() throws IOException {
+        recoverTwice(9_000);
+        stage.peer(2).wipe();
+        assertThat(join(2, 1, false)).isTrue();
+        stage.peer(1).crash();
+
+        requireNoLeaderAmong(2, 3);
+    }
+
+    /** Server 2 stops with the recovery's dynamic list and its old data. */
+    private void adoptListOnly() throws IOException {
+        loseDynamicEnsemble();
+        recover(1, ALL);
+        stage.boot(1, 2);
+        stage.await(
+                "the new list",
+                () -> stage.peer(2).ensemble().equals(stage.peer(1).ensemble()));
+        peers.forEach(SimPeer::crash);
+        assertThat(disaster.isRecovered(stage.peer(2))).isFalse();
+    }
+
+    @Test
+    void oldDataNeitherVotesUnderAnAdoptedListNorPassesItOn() throws IOException {
+        adoptListOnly();
+        Ensemble old = stage.peer(3).ensemble();
+        requireNoLeaderAmong(2, 3);
+
+        assertThat(stage.peer(3).ensemble()).isEqualTo(old);
+        requireAllRecovered();
+    }
+
+    @Test
+    void anObserverWithAHigherEpochThanTheRestoreItMissedNamesACureThatWorks() throws IOException {
+        start(3, 1, 1);
+        peers.forEach(SimPeer::crash);
+        SimPeer missed = stage.peer(4);
+        new EpochFiles(missed.storage().disk(), SimStorage.DIRECTORY).write(50_000, 50_000);
+        disaster.restore(stage.peer(1), backup, Disaster.NO_CRASH);
+        disaster.restore(stage.peer(2), backup, Disaster.NO_CRASH);
+        stage.boot(1, 2);
+        stage.leaderOf(1, 2);
+        missed.boot();
+
+        stage.await(
+                "the advice",
+                () -> missed.replicaRole() instanceof Looking looking
+                        && looking.why()
+                                .contains(
+                                        "has missed a restore or a recovery, stop it and move its version-2 directories aside"));
+        missed.wipe();
+        requireAllRecovered();
     }
 
     @Test
@@ -234,7 +453,9 @@ class RecoveryScenarioTest {
         stage.boot(1);
         List<String> files = stage.peer(1).storage().files();
         stage.peer(1).storage().saveSnapshot(Zxid.of(100_000, 0), backup, false);
-        assertThatThrownBy(() -> stage.pass(100)).hasMessageContaining("does not descend from the recovery");
+        assertThatThrownBy(() -> stage.pass(100))
+                .hasMessageContaining("does not descend from the recovery")
+                .hasMessageContaining("has missed a restore, run paddock recover --join --discard");
         assertThat(stage.peer(1).storage().files()).isEqualTo(files);
     }
 

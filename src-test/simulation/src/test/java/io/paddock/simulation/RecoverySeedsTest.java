@@ -3,11 +3,14 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.OtherHistories;
 import io.paddock.server.storage.recovery.QuorumRecovery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,18 +48,21 @@ class RecoverySeedsTest {
 
     private void runSeeds(boolean withMistakes) {
         long first = Long.getLong("recovery.seed", 1);
-        List<AssertionError> failures = new ArrayList<>();
+        Map<Long, Throwable> failures = new TreeMap<>();
         for (long seed = first; seed < first + SEEDS; seed++) {
             try {
                 run(seed, withMistakes);
             } catch (IOException | RuntimeException | AssertionError e) {
-                failures.add(new AssertionError(
-                        "-Drecovery.seed=" + seed + ": " + e + "\n"
-                                + stage.simulation().trace().tail(),
-                        e));
+                failures.put(seed, e);
             }
         }
-        assertThat(failures).isEmpty();
+        if (!failures.isEmpty()) {
+            StringBuilder report = new StringBuilder(failures.size() + " of " + SEEDS + " seeds fail:\n");
+            failures.forEach((seed, e) -> report.append("-Drecovery.seed=" + seed + ": " + e + "\n"));
+            throw new AssertionError(
+                    report + stage.simulation().trace().tail(),
+                    failures.values().iterator().next());
+        }
     }
 
     private void run(long seed, boolean withMistakes) throws IOException {
@@ -140,14 +146,26 @@ class RecoverySeedsTest {
     /** The operator skips, repeats and swaps the steps, runs them on any server against any other, and reverts files. */
     private void takeSomeStep(SimPeer peer, SimPeer survivor) throws IOException {
         switch (luck.below(10)) {
-            case 0, 1, 2 -> disaster.join(peer, survivor, false, luck.below(30));
-            case 3 -> disaster.join(peer, any(), false, luck.below(30));
+            case 0, 1, 2 -> disaster.joinOnce(peer, survivor, false, luck.below(30));
+            case 3 -> disaster.joinOnce(peer, any(), false, luck.below(30));
             case 4 -> restartWith(peer, lists.get(0));
             case 5 -> restartWith(peer, lists.get(luck.below(lists.size())));
+            case 6 -> replaceDisk(peer, survivor);
             default -> {}
         }
         if (luck.chance(0.7)) {
             peer.boot();
+        }
+    }
+
+    /** A server that lacks the recovered data is replaced, as in steps 3 and 4 of the runbook. */
+    private void replaceDisk(SimPeer peer, SimPeer survivor) throws IOException {
+        if (!disaster.isRecovered(peer)
+                && survivor.isUp()
+                && survivor.ensemble().decidesWithout(peer.sid())
+                && luck.chance(0.3)) {
+            peer.wipe();
+            disaster.join(peer, survivor, false, luck.below(30));
         }
     }
 
@@ -240,25 +258,35 @@ class RecoverySeedsTest {
         survivor.keepDown(false);
         for (int round = 0; round < 6; round++) {
             disturb(5);
-            join(any(), list);
+            join(any(), survivor);
             disaster.requireEpochContained();
         }
         stage.mend();
-        for (SimPeer peer : peers) {
-            peer.storage().losePowerAfter(Disaster.NO_CRASH);
-            join(peer, list);
-            peer.boot();
+        peers.forEach(peer -> peer.storage().losePowerAfter(Disaster.NO_CRASH));
+        survivor.boot();
+        // A server may refuse the recovery only once it runs and hears the survivor.
+        for (int round = 0; round < 2; round++) {
+            for (SimPeer peer : peers) {
+                join(peer, survivor);
+                peer.boot();
+            }
+            stage.pass(5_000);
         }
         stage.pass(12_000);
         disaster.requireRecovered(peers);
         stage.pass(100);
     }
 
-    /** Runs {@code paddock recover --join} where the runbook asks for it. */
-    private void join(SimPeer peer, Ensemble list) {
-        if (!peer.ensemble().equals(list) && (list.version() == 0 || !list.isVoter(peer.sid()))) {
-            peer.kill("joins");
-            peer.edit(list);
+    /** Runs {@code paddock recover --join} where the runbook or the server's log asks for it. */
+    private void join(SimPeer peer, SimPeer survivor) throws IOException {
+        Ensemble list = survivor.ensemble();
+        boolean needsList = !peer.ensemble().equals(list) && (list.version() == 0 || !list.isVoter(peer.sid()));
+        boolean refuses = peer.isUp()
+                && !disaster.isRecovered(peer)
+                && peer.replica().participation().otherHistories().stream()
+                        .anyMatch(OtherHistories.Server::hasLaterWrites);
+        if (needsList || refuses) {
+            disaster.join(peer, survivor, false, Disaster.NO_CRASH);
         }
     }
 

@@ -44,6 +44,7 @@ import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Restoring;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.RecentTxns;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
@@ -168,6 +169,7 @@ final class SimProcess implements PeerWorld {
             history.withhold();
         }
         history.voters(storage.loadVoters(state.tree()));
+        history.joined(storage.joined());
         history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();
         Configuration members = world.membersChange()
@@ -652,6 +654,11 @@ final class SimProcess implements PeerWorld {
     public void persistVoters(RecordedVoters voters) {
         driver.flushAppends();
         storage.persistVoters(voters);
+    }
+
+    @Override
+    public void persistJoin(long recoveredEpoch, long stamp) {
+        storage.persistJoin(new RecoveryId(recoveredEpoch, stamp));
     }
 
     @Override

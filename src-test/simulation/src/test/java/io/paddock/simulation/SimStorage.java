@@ -34,6 +34,8 @@ import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.WriteResults;
+import io.paddock.server.zab.history.JoinedRecovery;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.RecordedVoters;
@@ -549,6 +551,14 @@ final class SimStorage {
     RecordedVoters loadVoters(Tree tree) {
         holds(tree);
         return keeper.loadVoters(tree);
+    }
+
+    JoinedRecovery joined() {
+        return keeper.joined();
+    }
+
+    void persistJoin(RecoveryId recovery) {
+        add(() -> keeper.persistJoin(recovery));
     }
 
     void persistVoters(RecordedVoters voters) {

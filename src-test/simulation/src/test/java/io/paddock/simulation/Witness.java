@@ -4,6 +4,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
@@ -13,8 +14,10 @@ import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -69,6 +72,9 @@ final class Witness {
     private final TreeMap<Long, Ensemble> listsByEpoch = new TreeMap<>();
     /** The configurations that ever had an established leader. */
     private final List<Ensemble> deciding = new ArrayList<>();
+    /** The list of the newest leader since the {@link #origin}; null before the first. */
+    private Ensemble lastRecoveredList;
+
     /** By which what was committed last was committed. */
     private Ensemble quorums;
     /** Whether members change while servers run: by transactions, from which everybody could tell who decides. */
@@ -87,6 +93,9 @@ final class Witness {
 
     /** The starts of the recoveries that the operator has abandoned. Their servers may go their own way too, in any epoch. */
     private final List<GhostNode> abandoned = new ArrayList<>();
+
+    /** The epoch of the recovery whose list {@code recover --join} has put beside each disk. */
+    private final Map<SimDisk, Long> joinedEpochs = new HashMap<>();
 
     Witness(Ensemble ensemble, boolean membersChange, TreeMap<Long, Party> parties) {
         this.quorums = ensemble;
@@ -122,7 +131,7 @@ final class Witness {
         initial.put(Zxid.epoch(zxid), origin);
         committed = origin;
         quorums = members;
-        deciding.clear();
+        lastRecoveredList = null;
         return origin;
     }
 
@@ -133,6 +142,11 @@ final class Witness {
         initial.put(Zxid.epoch(zxid), start);
         abandoned.add(start);
         return start;
+    }
+
+    /** The server must take no further part in an epoch below that one. */
+    void joins(SimPeer peer, long recoveredEpoch) {
+        joinedEpochs.put(peer.storage().disk(), recoveredEpoch);
     }
 
     boolean isAbandoned(GhostNode node) {
@@ -299,6 +313,10 @@ final class Witness {
                     peer + " has epochs " + accepted + ", " + current + " after " + acceptedBefore + ", "
                             + currentBefore);
         }
+        if (accepted > acceptedBefore
+                && accepted < joinedEpochs.getOrDefault(peer.storage().disk(), 0L)) {
+            throw new Broken("S17", peer + " has joined a recovery, and promises the old epoch " + accepted);
+        }
         if (current > currentBefore) {
             writtenEpochs.put(peer.sid(), current);
             GhostNode history = initial.get(current);
@@ -354,9 +372,10 @@ final class Witness {
         }
         if (role.epoch() > newestEpoch) { // Else it stood still, and learns late of something that is over.
             newestEpoch = role.epoch();
-            decides(peer);
-            if (membersChange && !peer.storage().recordedLists().isEmpty()) {
-                quorums = peer.ensemble(); // An operator may have reverted the files.
+            if (origin == root) {
+                decides(peer);
+            } else {
+                takesOver(peer, role.epoch());
             }
         }
         commit(peer, peer.logged());
@@ -378,15 +397,10 @@ final class Witness {
     private void decides(SimPeer leader) {
         Ensemble ours = leader.ensemble();
         for (Ensemble other : deciding) {
-            LongPredicate hasList = sid -> parties.get(sid) instanceof SimPeer peer
+            boolean inForce = other.isQuorum(sid -> parties.get(sid) instanceof SimPeer peer
                     && !peer.knowsOfChange()
-                    && !isGivenUp(peer.durable())
-                    && peer.ensemble().sameMembers(other);
-            boolean inForce = other.isQuorum(hasList);
-            if (inForce
-                    && !other.sameMembers(ours)
-                    && !other.sharesQuorumsWith(ours)
-                    && !isRestrained(other, hasList, ours)) {
+                    && peer.ensemble().sameMembers(other));
+            if (inForce && !other.sameMembers(ours) && !other.sharesQuorumsWith(ours)) {
                 throw new Broken("S9", leader + " leads in " + ours + ", and " + other + " can decide without it");
             }
         }
@@ -395,29 +409,20 @@ final class Witness {
         }
     }
 
-    /** Whether the recorded voters keep these servers from establishing a leader of that list, unless they also end the current leader's quorum. */
-    private boolean isRestrained(Ensemble list, LongPredicate servers, Ensemble ours) {
-        return list.voters().stream()
-                .filter(servers::test)
-                .map(sid -> (SimPeer) parties.get(sid))
-                .allMatch(candidate -> {
-                    LongPredicate followers =
-                            sid -> servers.test(sid) && list.isVoter(sid) && !isAhead(parties.get(sid), candidate);
-                    return candidate.isBlank()
-                            ? origin != root
-                            : !candidate.storage().recordedLists().isEmpty()
-                                    && (!list.isQuorum(followers)
-                                            || lacksRecordedVoters(candidate, followers)
-                                            || !ours.isQuorum(followers.negate()));
-                });
-    }
-
-    private static boolean lacksRecordedVoters(Party candidate, LongPredicate followers) {
-        return candidate instanceof SimPeer peer
-                && peer.storage().recordedLists().stream()
-                        .anyMatch(list -> list.isQuorum(followers.negate())
-                                || !(list.isQuorum(followers)
-                                        || followers.test(list.voters().get(0))));
+    /** After a recovery, the files may have any list. So the promises must show that the previous leader's list can commit no more. */
+    private void takesOver(SimPeer leader, long epoch) {
+        LongPredicate isUnbound = sid -> parties.get(sid) instanceof SimPeer peer
+                && !peer.isBlank()
+                && !isGivenUp(peer.durable())
+                && peer.acceptedEpochOnDisk() < epoch;
+        if (lastRecoveredList != null && lastRecoveredList.isQuorum(isUnbound)) {
+            throw new Broken(
+                    "S9",
+                    leader + " leads in " + leader.ensemble() + ", and " + lastRecoveredList
+                            + " can decide without it");
+        }
+        lastRecoveredList = leader.deciders();
+        quorums = lastRecoveredList;
     }
 
     void commit(SimPeer leader, GhostNode node) {
@@ -471,12 +476,13 @@ final class Witness {
     void durableChanged() {
         for (long sid : membersChange ? parties.keySet() : quorums.voters()) {
             Party candidate = parties.get(sid);
-            Quorums deciding = membersChange ? ((SimPeer) candidate).quorums() : quorums;
+            // After a recovery, a file may have a list that is not in force. S4 and S9 judge a leader of such a list.
+            Quorums deciding = membersChange && origin == root ? ((SimPeer) candidate).quorums() : quorums;
             if (candidate.isBlank() || isGivenUp(candidate.durable()) || committed.isPrefixOf(candidate.durable())) {
                 continue;
             }
             LongPredicate followers = other -> mayVoteFor(parties.get(other), candidate);
-            if (deciding.isQuorum(followers) && deciding.isVoter(sid) && !lacksRecordedVoters(candidate, followers)) {
+            if (deciding.isQuorum(followers) && deciding.isVoter(sid)) {
                 throw new Broken(
                         "S3",
                         "server " + sid + " can be elected with " + candidate.durable() + " and epoch "

@@ -20,8 +20,14 @@ public final class OtherHistories {
      *
      * @param recoveredEpoch of its data or its member list; 0 for data that was never recovered
      * @param serves whether it has a quorum
+     * @param hasLaterWrites whether the older of the two histories has served since the other's recovery was made
      */
-    public record Server(long sid, long recoveredEpoch, boolean serves) {}
+    public record Server(long sid, long recoveredEpoch, boolean serves, boolean hasLaterWrites) {
+
+        public Server(long sid, long recoveredEpoch, boolean serves) {
+            this(sid, recoveredEpoch, serves, false);
+        }
+    }
 
     private record Heard(Server server, long atMs) {}
 

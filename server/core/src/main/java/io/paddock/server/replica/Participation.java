@@ -25,6 +25,7 @@ import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.MasterSearch;
 import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.leader.Promises;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * A peer's life in the ensemble: it looks for a leader, becomes it or follows it, until that fails, and looks again.
@@ -101,6 +103,7 @@ public final class Participation {
             Transitions transitions,
             Random random,
             IntSupplier longestSessionMs,
+            LongSupplier newestAppliedMs,
             long nowMs) {
         this.self = self;
         this.history = self.history();
@@ -111,7 +114,7 @@ public final class Participation {
         this.failover = new FailoverPolicy(self, election, new ProbePort(), longestSessionMs, nowMs);
         this.backoff = new ElectionBackoff(self, election, random, nowMs);
         this.masters = new MasterSearch(self);
-        this.fence = new RecoveryFence(self);
+        this.fence = new RecoveryFence(self, newestAppliedMs);
         election.trustLists(self.voterGuard()::isRecorded);
         this.withheldVote = new WithheldVote(self, election);
         this.nowMs = nowMs;
@@ -204,7 +207,7 @@ public final class Participation {
     }
 
     private void send(long to, Notification notification) {
-        world.notify(to, fence.toSend(notification.with(failover.contact(role, nowMs)), nowMs));
+        world.notify(to, fence.toSend(to, notification.with(failover.contact(role, nowMs)), nowMs));
     }
 
     public void onNotification(long from, Notification sent) {
@@ -224,7 +227,7 @@ public final class Participation {
             role.onVoteHeard(from, notification.vote().leader(), nowMs);
         }
         failover.onNotification(role, from, notification, nowMs);
-        if (!tryAdopt(from, notification)) {
+        if (!tryAdopt(from, notification, received.recovery())) {
             election.onNotification(from, notification, nowMs, this::send);
             self.configuration().isInForceAs(election.configurationVersion());
         }
@@ -256,7 +259,7 @@ public final class Participation {
      * Who looks for a leader takes over later members that are in force elsewhere: it may be the only one who does not know them.
      * What was said to it goes by with that, as it has to begin anew.
      */
-    private boolean tryAdopt(long from, Notification notification) {
+    private boolean tryAdopt(long from, Notification notification, RecoveryId recovery) {
         Configuration ours = self.configuration();
         String text = notification.configuration();
         if (!ours.changeable() || !(role instanceof Looking) || text == null || ours.isCurrent(text)) {
@@ -275,11 +278,29 @@ public final class Participation {
         }
         boolean others = !theirs.sameMembers(ours.current());
         boolean later = theirs.version() > ours.current().version();
+        if (later && !isReadyForListOf(recovery)) {
+            return true;
+        }
         ours.activate(theirs, world);
         if (proposed != null && !ours.current().isVoter(self.sid()) && proposed.isVoter(self.sid())) {
             ours.propose(proposed, world); // Those who have it in their logs may need this server for a quorum.
         }
         return later && others;
+    }
+
+    /** A recovery's list outlasts a restart, so the loss of this server's vote must be on disk first. The sender repeats its notification. */
+    private boolean isReadyForListOf(RecoveryId recovery) {
+        boolean isNewServer = history.acceptedEpoch() == 0 && !history.isSuperseded();
+        if (recovery.epoch() <= history.acceptedEpoch() || isNewServer) {
+            return true;
+        } else if (!history.atRest() || recovery.epoch() < history.recoveredEpoch()) {
+            return false;
+        } else if (history.joined().recovery().isSame(recovery)) {
+            return true;
+        }
+        history.join(recovery, world);
+        become(new Looking("joining the recovery in epoch " + recovery.epoch(), false));
+        return false;
     }
 
     /** Whether the election port of that peer can be connected to, as far as is known. */
@@ -313,7 +334,7 @@ public final class Participation {
             try {
                 if (!unassignedLinks.isEmpty()
                         && unassignedLinks.remove(link)
-                        && !fence.trySendSnapshot(link, packet, world)) {
+                        && !fence.trySendSnapshot(link, packet, nowMs, world)) {
                     return current.onLinked(link, EnsembleRole.INBOUND, nowMs, world)
                             .onPacket(link, packet, nowMs, world);
                 }

@@ -18,7 +18,12 @@ import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecoveryCutoff;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,6 +40,8 @@ import java.util.regex.Pattern;
  *   <li>A recovery replaces only the history that it {@linkplain RecoveryId#follows follows}. The servers of two other recoveries ignore each other's
  *       votes and lists, whatever their epochs, until an operator decides (hazard H55).
  *   <li>While a member of such a recovery has served and is running, the other is neither offered nor fetched. One new disk could give it a quorum.
+ *   <li>A server that has served since a recovery's {@linkplain RecoveryCutoff cutoff} refuses that recovery, unless the recovery has served too. The
+ *       survivor makes no offer while it hears a refusal.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -43,7 +50,10 @@ final class RecoveryFence {
 
     /** A comment before the member list, which ZooKeeper and earlier releases skip. */
     private static final Pattern COMMENT =
-            Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?");
+            Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?(?:#cutoff .*\n)?");
+
+    /** A comment after the member list, for a server whose recovery the sender refuses. */
+    private static final String REFUSAL = "\n#refused";
 
     /** Withdraws whatever its sender has said before. */
     private static final Notification ABSTENTION =
@@ -52,20 +62,31 @@ final class RecoveryFence {
     private final Self self;
     private final History history;
     private final ServedRecoveries served = new ServedRecoveries();
+    private final LongSupplier newestAppliedMs;
+
+    /** The members whose last notification this server has refused. */
+    private final Set<Long> refused = new TreeSet<>();
 
     /**
      * What a notification means.
      *
      * @param notification as the election is to see it
+     * @param recovery of the sender's data
      * @param isOffer its sender offers the snapshot that this server needs
      * @param other null unless the sender is on the other side of a recovery, and stays there
      * @param needsResponse the sender should hear of this server's leader, and the election will not respond
      */
-    record Received(Notification notification, boolean isOffer, OtherHistories.Server other, boolean needsResponse) {}
+    record Received(
+            Notification notification,
+            RecoveryId recovery,
+            boolean isOffer,
+            OtherHistories.Server other,
+            boolean needsResponse) {}
 
-    RecoveryFence(Self self) {
+    RecoveryFence(Self self, LongSupplier newestAppliedMs) {
         this.self = self;
         this.history = self.history();
+        this.newestAppliedMs = newestAppliedMs;
     }
 
     /** The tool gives the survivor the epoch after the snapshot's. A copy has the snapshot's own epoch. */
@@ -85,18 +106,38 @@ final class RecoveryFence {
                 && self.quorums().voters().size() > 1;
     }
 
-    Notification toSend(Notification n, long nowMs) {
-        if (history.recoveredEpoch() == 0 || history.isSuperseded()) {
+    private boolean mayOffer(long nowMs) {
+        return offersSnapshot() && !served.conflictWith(history.recovery(), nowMs) && !served.anyRefuses(nowMs);
+    }
+
+    Notification toSend(long to, Notification n, long nowMs) {
+        if (history.isSuperseded()) {
+            // With its version, the list would spread to old servers that know of no recovery.
+            return self.configuration().changeable()
+                    ? withMembers(
+                            n, EnsembleText.write(self.configuration().current().withVersion(0)))
+                    : n;
+        } else if (history.recoveredEpoch() == 0 && refused.isEmpty()) {
             return n;
         }
-        boolean offers = offersSnapshot() && !served.conflictWith(history.recovery(), nowMs);
-        String comment = "#recovered " + history.recoveredEpoch() + (offers ? " offered\n" : "\n") + "#stamp "
-                + history.recovery().stamp() + "\n";
-        return Notification.of(n.state(), n.vote(), n.round(), comment + n.configuration())
-                .with(n.contact());
+        return withMembers(n, comment(nowMs) + n.configuration() + (refused.contains(to) ? REFUSAL : ""));
+    }
+
+    private String comment(long nowMs) {
+        if (history.recoveredEpoch() == 0) {
+            return "";
+        }
+        RecoveryCutoff cutoff = self.voterGuard().cutoff();
+        return "#recovered " + history.recoveredEpoch() + (mayOffer(nowMs) ? " offered\n" : "\n") + "#stamp "
+                + history.recovery().stamp() + "\n" + (cutoff == null ? "" : cutoff.toComment());
+    }
+
+    private static Notification withMembers(Notification n, String members) {
+        return Notification.of(n.state(), n.vote(), n.round(), members).with(n.contact());
     }
 
     Received receive(long from, Notification n, EnsembleRole role, long nowMs) {
+        refused.remove(from);
         String members = n.configuration();
         Matcher comment = COMMENT.matcher(members == null ? "" : members);
         RecoveryId theirs = RecoveryId.NONE;
@@ -105,8 +146,12 @@ final class RecoveryFence {
             members = members.substring(comment.end());
             long epoch = Long.parseLong(comment.group(1));
             theirs = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
+            if (theirs.follows(history.recovery()) && hasServedSince(RecoveryCutoff.find(comment.group()), role)) {
+                return refuse(from, n, theirs);
+            }
             boolean offers = comment.group(2) != null && !served.conflictWith(theirs, nowMs);
             if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch())
+                    && !history.joined().excludes(theirs)
                     && mayBeReplacedBy(theirs, role)
                     && yieldsTo(from, offers, role.serves())
                     && !isForeign(members)) {
@@ -114,10 +159,18 @@ final class RecoveryFence {
             }
             isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
         }
+        boolean isRefusal = members != null
+                && members.endsWith(REFUSAL)
+                && history.recovery().follows(theirs)
+                && !isForeign(members);
         if (self.configuration().current().peer(from) != null) {
-            served.onHeard(from, theirs, n.vote().peerEpoch(), nowMs);
+            served.onHeard(from, theirs, n.vote().peerEpoch(), isRefusal, nowMs);
         }
         boolean serves = n.contact() == LeaderContact.WORKS;
+        if (isRefusal && !role.serves()) {
+            return new Received(
+                    ABSTENTION, theirs, false, new OtherHistories.Server(from, theirs.epoch(), serves, true), false);
+        }
         // Only one of two leaders responds, or they would never stop.
         boolean isCall = n.state() == PeerState.LEADING
                 && theirs.fingerprint() > history.recovery().fingerprint();
@@ -126,6 +179,7 @@ final class RecoveryFence {
         if (rivalEpoch > 0) {
             return new Received(
                     ABSTENTION,
+                    theirs,
                     false,
                     new OtherHistories.Server(from, rivalEpoch, serves),
                     n.state() == PeerState.LOOKING || (isCall && !theirs.isSame(history.recovery())));
@@ -139,9 +193,41 @@ final class RecoveryFence {
                 hasLeader && (isOld(n.vote().peerEpoch()) || needsNewList(n)) ? PeerState.OBSERVING : n.state();
         return new Received(
                 new Notification(state, n.vote(), n.round(), n.version(), members, n.contact()),
+                theirs,
                 isOffer,
                 isSecondEnsemble ? new OtherHistories.Server(from, theirs.epoch(), true) : null,
                 isSecondEnsemble && isCall);
+    }
+
+    /**
+     * Whether a recovery would lose writes that its operator has not given up. Servers that have lost their disks and started an empty ensemble are
+     * behind the zxid. The clocks matter only while this server has no leader.
+     */
+    private boolean hasServedSince(RecoveryCutoff cutoff, EnsembleRole role) {
+        return cutoff != null
+                && !history.isSuperseded()
+                && history.storedEnd() > cutoff.zxid()
+                && (role.serves() || newestWriteMs() > cutoff.timeMs());
+    }
+
+    private long newestWriteMs() {
+        long newestMs = newestAppliedMs.getAsLong();
+        for (Proposal proposal : history.outstanding()) {
+            newestMs = Math.max(newestMs, proposal.txn().header().timeMs());
+        }
+        return newestMs;
+    }
+
+    private Received refuse(long from, Notification n, RecoveryId theirs) {
+        if (self.configuration().current().peer(from) != null) {
+            refused.add(from);
+        }
+        return new Received(
+                ABSTENTION,
+                theirs,
+                false,
+                new OtherHistories.Server(from, theirs.epoch(), false, true),
+                n.state() == PeerState.LOOKING);
     }
 
     /** A copy that is joining a leader may be about to acknowledge writes. */
@@ -153,6 +239,9 @@ final class RecoveryFence {
     }
 
     private boolean isRival(RecoveryId theirs, EnsembleRole role) {
+        if (history.joined().excludes(theirs)) {
+            return true;
+        }
         RecoveryId own = history.recovery();
         return own.exists()
                 && !own.isSame(theirs)
@@ -246,8 +335,8 @@ final class RecoveryFence {
     }
 
     /** Sends the snapshot if a learner's first packet asks for it. The learner's responses do not matter, and it closes the connection. */
-    boolean trySendSnapshot(long link, QuorumPacket first, EnsembleEffects effects) {
-        if (!offersSnapshot() || first.type() != PacketType.OBSERVER_INFO || !isOld(Zxid.epoch(first.zxid()))) {
+    boolean trySendSnapshot(long link, QuorumPacket first, long nowMs, EnsembleEffects effects) {
+        if (!mayOffer(nowMs) || first.type() != PacketType.OBSERVER_INFO || !isOld(Zxid.epoch(first.zxid()))) {
             return false;
         }
         LearnerInfo learner = LearnerInfo.read(first.data());

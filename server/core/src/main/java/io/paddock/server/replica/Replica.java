@@ -93,6 +93,8 @@ public final class Replica {
         // The current epoch stays 0 until the first synchronization is complete.
         this.ensembleTree = history.end() > 0 && history.currentEpoch() > 0;
         history.recovery(standalone ? RecoveryId.NONE : RecoveryMark.recovery(tree));
+        history.recoveredEpoch(
+                Math.max(history.recoveredEpoch(), history.joined().recovery().epoch()));
         if (RecoveryMark.isJustRestored(tree)) {
             long ageMs = beginning.wallMs() - RecoveryMark.knownUntilMs(tree);
             history.firstEpoch(Zxid.epoch(tree.lastZxid()) + EpochMargin.forAge(ageMs));
@@ -110,6 +112,7 @@ public final class Replica {
                 new Transitions(),
                 beginning.random(),
                 this::longestSessionMs,
+                this::newestAppliedMs,
                 beginning.memberMs());
         this.state = new StateMachine(tree, beginning, new DigestCheck(world::diverged), listener);
         this.clients = new ClientRequests(
@@ -389,6 +392,10 @@ public final class Replica {
         if (RecoveryMark.recoveredEpoch(given) < history.recoveredEpoch()) {
             RecoveryMark.markRecovered(given, history.recovery().next(history.currentEpoch(), epoch, time.wallMs()));
         }
+    }
+
+    private long newestAppliedMs() {
+        return state.newestTimeMs();
     }
 
     public HistoryReport historyReport() {

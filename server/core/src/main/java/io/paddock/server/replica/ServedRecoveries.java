@@ -2,6 +2,7 @@ package io.paddock.server.replica;
 
 import io.paddock.server.zab.history.RecoveryId;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The recoveries that have had a leader, according to the members that were heard recently. An entry expires, so that an operator can decide against
@@ -11,13 +12,14 @@ import java.util.TreeMap;
  */
 final class ServedRecoveries {
 
-    private record Heard(RecoveryId recovery, long atMs) {}
+    private record Heard(RecoveryId recovery, boolean refuses, long atMs) {}
 
     private final TreeMap<Long, Heard> bySid = new TreeMap<>();
 
-    void onHeard(long from, RecoveryId recovery, long currentEpoch, long nowMs) {
-        if (recovery.hasServed(currentEpoch)) {
-            bySid.put(from, new Heard(recovery, nowMs));
+    /** A member refuses this server's recovery if it has served since that recovery was made. */
+    void onHeard(long from, RecoveryId recovery, long currentEpoch, boolean refuses, long nowMs) {
+        if (refuses || recovery.hasServed(currentEpoch)) {
+            bySid.put(from, new Heard(recovery, refuses, nowMs));
         } else {
             bySid.remove(from);
         }
@@ -25,8 +27,15 @@ final class ServedRecoveries {
 
     /** Whether a member has served a recovery that this one was not made to replace. */
     boolean conflictWith(RecoveryId recovery, long nowMs) {
-        return bySid.values().stream()
-                .filter(heard -> nowMs - heard.atMs() <= OtherHistories.VALID_MS)
+        return recent(nowMs)
                 .anyMatch(heard -> !recovery.isSame(heard.recovery()) && !recovery.follows(heard.recovery()));
+    }
+
+    boolean anyRefuses(long nowMs) {
+        return recent(nowMs).anyMatch(Heard::refuses);
+    }
+
+    private Stream<Heard> recent(long nowMs) {
+        return bySid.values().stream().filter(heard -> nowMs - heard.atMs() <= OtherHistories.VALID_MS);
     }
 }

@@ -87,6 +87,8 @@ public final class History {
     /** The recovery that this server's tree descends from. */
     private RecoveryId recovery = RecoveryId.NONE;
 
+    private JoinedRecovery joined = JoinedRecovery.NONE;
+
     /** See {@link VoterGuard}. On disk before any later change of the history. */
     private RecordedVoters voters = RecordedVoters.NONE;
 
@@ -161,6 +163,24 @@ public final class History {
     public void recovery(RecoveryId ofTree) {
         recovery = ofTree;
         recoveredEpoch = ofTree.epoch();
+    }
+
+    /** Returns {@link JoinedRecovery#NONE} once this server has the data. */
+    public JoinedRecovery joined() {
+        return joined.isPendingAt(acceptedEpoch) ? joined : JoinedRecovery.NONE;
+    }
+
+    /** Before the first step: what was found on disk. */
+    public void joined(JoinedRecovery found) {
+        joined = found;
+    }
+
+    /** Gives up this server's vote until it has that recovery's data. This is durable when the disk is {@linkplain #atRest at rest} again. */
+    public void join(RecoveryId other, EnsembleEffects effects) {
+        joined = new JoinedRecovery(other, false);
+        recoveredEpoch = other.epoch();
+        effects.persistJoin(other.epoch(), other.stamp());
+        persistEpochs(acceptedAsked, currentAsked, effects); // Changes nothing, but has a response.
     }
 
     RecordedVoters voters() {

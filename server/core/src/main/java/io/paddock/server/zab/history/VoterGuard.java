@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.RecordedVoters;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,13 @@ public final class VoterGuard {
 
     private RecordedVoters recorded() {
         return history.voters().recovery() == history.recovery().fingerprint() ? history.voters() : RecordedVoters.NONE;
+    }
+
+    /** Returns null if this server's recovery has served, or if the cutoff is unknown. */
+    public RecoveryCutoff cutoff() {
+        return history.recovery().hasServed(history.currentEpoch())
+                ? null
+                : recorded().cutoff();
     }
 
     /** Returns a recorded list that could continue without these servers, or null if they may establish a leader. */

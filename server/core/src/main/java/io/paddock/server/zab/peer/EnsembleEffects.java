@@ -87,6 +87,9 @@ public interface EnsembleEffects {
     /** Write the record of a recovered history's voters, before whatever is asked of the disk next. Not answered. */
     default void persistVoters(RecordedVoters voters) {}
 
+    /** Record that this server waits for the data of that recovery, before whatever is asked of the disk next. Not answered. */
+    default void persistJoin(long recoveredEpoch, long stamp) {}
+
     /** Write both epochs, the accepted one first. Answered by {@code onEpochsPersisted}. */
     void persistEpochs(long acceptedEpoch, long currentEpoch);
 

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
  *
  * @param recovery the fingerprint of the recovery. Beside any other history, such as one that an operator has put back, the lists mean nothing
  * @param lists the leader's own list is the last. There are others only until that leader is known to be established
+ * @param cutoff null unless {@code paddock recover} has made this record. It matters only until the recovery has a leader
  */
-public record RecordedVoters(int recovery, List<Ensemble> lists) {
+public record RecordedVoters(int recovery, List<Ensemble> lists, RecoveryCutoff cutoff) {
 
     public static final RecordedVoters NONE = new RecordedVoters(0, List.of());
 
@@ -22,6 +23,10 @@ public record RecordedVoters(int recovery, List<Ensemble> lists) {
 
     public RecordedVoters {
         lists = List.copyOf(lists);
+    }
+
+    public RecordedVoters(int recovery, List<Ensemble> lists) {
+        this(recovery, lists, null);
     }
 
     /** Throws {@link MalformedRecord}. */
@@ -34,13 +39,15 @@ public record RecordedVoters(int recovery, List<Ensemble> lists) {
         if (lists.stream().anyMatch(list -> list.voters().isEmpty())) {
             throw new MalformedRecord("a member list has no voter");
         }
-        return new RecordedVoters(Integer.parseInt(parts.get(0).substring(RECOVERY.length())), lists);
+        return new RecordedVoters(
+                Integer.parseInt(parts.get(0).substring(RECOVERY.length())), lists, RecoveryCutoff.find(text));
     }
 
     public String text() {
         return lists.stream()
-                .map(EnsembleText::write)
-                .collect(Collectors.joining("\n\n", RECOVERY + recovery + "\n\n", "\n"));
+                        .map(EnsembleText::write)
+                        .collect(Collectors.joining("\n\n", RECOVERY + recovery + "\n\n", "\n"))
+                + (cutoff == null ? "" : cutoff.toComment());
     }
 
     /** Returns {@link #NONE} if the member list has no such comments. Throws {@link MalformedRecord}. */

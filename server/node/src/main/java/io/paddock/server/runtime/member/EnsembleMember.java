@@ -56,6 +56,7 @@ final class EnsembleMember implements RunMode {
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));
         self.history().voters(parts.database().keeper().loadVoters(recovered.tree()));
+        self.history().joined(parts.database().keeper().joined());
         this.recoveryLog = new RecoveryLog(self);
         parts.metrics()
                 .optionalGauge(Metric.SECOND_ENSEMBLE_SERVERS, recoveryLog::secondEnsembleServers, count -> count);

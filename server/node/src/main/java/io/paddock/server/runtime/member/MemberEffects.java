@@ -13,6 +13,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.MissingTxnRange;
@@ -211,6 +212,11 @@ final class MemberEffects implements PeerWorld {
     @Override
     public void persistVoters(RecordedVoters voters) {
         storage.persistVoters(voters);
+    }
+
+    @Override
+    public void persistJoin(long recoveredEpoch, long stamp) {
+        storage.persistJoin(new RecoveryId(recoveredEpoch, stamp));
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
@@ -106,6 +107,10 @@ final class MemberStorage {
     void persistVoters(RecordedVoters voters) {
         replicaThread.driver().flushAppends();
         files.persistVoters(voters);
+    }
+
+    void persistJoin(RecoveryId recovery) {
+        files.persistJoin(recovery);
     }
 
     void persistEpochs(long accepted, long current) {

@@ -2,6 +2,7 @@ package io.paddock.server.runtime.member;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.OtherHistories;
+import io.paddock.server.storage.recovery.JoinFile;
 import io.paddock.server.zab.history.Self;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,10 @@ final class RecoveryLog {
 
     private static final String CURE =
             "run paddock recover --join on the servers with the unwanted data (docs/runbooks/no-quorum.md)";
+
+    private static final String UNDO_JOIN =
+            " (to undo the join, stop this server, put its previous zoo.cfg back, and delete version-2/" + JoinFile.NAME
+                    + ")";
 
     private final Self self;
     private volatile List<OtherHistories.Server> others = List.of();
@@ -50,10 +55,10 @@ final class RecoveryLog {
         others.stream().findFirst().ifPresent(server -> obstacles.add(difference(server) + ", so " + CURE));
         Ensemble recorded = self.voterGuard().listThatDecidesWithout(sid -> sid == self.sid());
         if (self.history().isSuperseded()) {
-            obstacles.add(
-                    "this server needs the data of the recovery in epoch "
-                            + self.history().recoveredEpoch()
-                            + ", so run paddock recover --join here if the member lists differ, or repeat the recovery if no leader is left");
+            obstacles.add("this server needs the data of the recovery in epoch "
+                    + self.history().recoveredEpoch()
+                    + ", so run paddock recover --join here if the member lists differ, or repeat the recovery if no leader is left"
+                    + (self.history().joined().recovery().exists() ? UNDO_JOIN : ""));
         } else if (recorded != null) {
             obstacles.add("the voters were " + recorded.voters()
                     + " when this data was last served, so the first leader with the voters "
@@ -66,7 +71,10 @@ final class RecoveryLog {
 
     private String difference(OtherHistories.Server server) {
         return "server " + server.sid() + " " + origin(server.recoveredEpoch()) + ", and this server "
-                + origin(self.history().recovery().epoch());
+                + origin(Math.max(
+                        self.history().recovery().epoch(),
+                        self.history().joined().recovery().epoch()))
+                + (server.hasLaterWrites() ? ", but the older data has served since paddock recover ran" : "");
     }
 
     private static String origin(long recoveredEpoch) {

@@ -138,6 +138,7 @@ public final class HistoryReplacement {
                 || name.startsWith(EpochFiles.CURRENT)
                 || name.startsWith(EpochFiles.ACCEPTED)
                 || name.startsWith(VotersFile.PREFIX)
+                || name.equals(JoinFile.NAME)
                 || name.equals(Quarantine.MARKER);
     }
 

@@ -11,6 +11,7 @@ import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.RecordedVoters;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -36,6 +37,7 @@ public final class QuorumRecovery {
     private final HistoryEnd end;
     private final RecoveryId previous;
     private final long random;
+    private final long lastWriteZxid;
     private long highestEpoch;
 
     /** Loads the data as a start would. For a preview, pass a disk that discards changes. The hash seed must be random. */
@@ -56,7 +58,26 @@ public final class QuorumRecovery {
         this.end = new HistoryEnd(epochs.current(), state.lastZxid());
         this.previous = RecoveryMark.recovery(state.tree());
         this.random = options.hashSeed();
-        this.highestEpoch = epochs.accepted();
+        this.lastWriteZxid = findLastWrite(disk);
+        // Other servers may wait for the same recovery as this one, and take no lower epoch.
+        this.highestEpoch = Math.max(
+                epochs.accepted(),
+                new JoinFile(disk, directories.snapshots()).read().recovery().epoch());
+    }
+
+    /** An unused recovery has raised the zxid without a write. Returns 0 if its record is lost, which gives up the fewest writes. */
+    private long findLastWrite(Disk disk) {
+        if (!previous.exists() || previous.hasServed(end.epoch())) {
+            return end.zxid();
+        }
+        try {
+            RecoveryCutoff earlier = new VotersFile(disk, directories.snapshots(), previous.fingerprint())
+                    .read()
+                    .cutoff();
+            return earlier == null ? 0 : earlier.zxid();
+        } catch (IOException unreadable) {
+            return 0;
+        }
     }
 
     public RecoveredState state() {
@@ -128,7 +149,9 @@ public final class QuorumRecovery {
     }
 
     /** Returns the folders with the previous files. */
-    public List<Path> apply(Disk disk, long epoch, Ensemble members, MemberWriter writer) throws IOException {
+    public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, MemberWriter writer)
+            throws IOException {
+        RecoveryCutoff cutoff = new RecoveryCutoff(lastWriteZxid, Math.max(nowMs, state.newestTimeMs()));
         Tree tree = state.tree();
         HistoryReplacement.endSessions(tree);
         tree.lastZxid(Zxid.of(epoch, 0));
@@ -136,7 +159,7 @@ public final class QuorumRecovery {
         RecoveryMark.markRecovered(tree, recovery);
         List<Path> folders = new HistoryReplacement(disk, directories).replaceBy(tree, epoch, state.newestTimeMs());
         new VotersFile(disk, directories.snapshots(), recovery.fingerprint())
-                .write(new RecordedVoters(recovery.fingerprint(), List.of(members)));
+                .write(new RecordedVoters(recovery.fingerprint(), List.of(members), cutoff));
         writer.write(members);
         // This tells the survivor from the servers that copy its snapshot, and lets it win their election.
         new EpochFiles(disk, directories.snapshots()).write(epoch + 1, epoch + 1);

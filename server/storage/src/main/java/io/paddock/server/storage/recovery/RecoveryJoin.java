@@ -1,10 +1,12 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ public final class RecoveryJoin {
 
     /** What the join does to this server's data. */
     public enum Effect {
-        /** Nothing. The running server sets any older data aside when it has the recovered data. */
+        /** The files stay. Older data loses its vote, and the running server sets it aside when it has the recovered data. */
         KEEPS_DATA,
         /** It sets aside a recovery that has not served here, in favor of one that is serving. */
         ABANDONS_RECOVERY,
@@ -31,6 +33,7 @@ public final class RecoveryJoin {
 
     private final DataDirs directories;
     private final boolean isRepeated;
+    private final boolean isWaiting;
     private final RecoveredState state;
     private final RecoveryId own;
     private final EpochFiles.Epochs epochs;
@@ -40,6 +43,7 @@ public final class RecoveryJoin {
         String quarantined = quarantine(disk, directories).reason();
         this.directories = directories;
         this.isRepeated = REASON.equals(quarantined);
+        this.isWaiting = new JoinFile(disk, directories.snapshots()).exists();
         this.state = quarantined == null ? tryLoad(disk, directories, options) : null;
         this.own = state == null ? RecoveryId.NONE : RecoveryMark.recovery(state.tree());
         this.epochs = state == null
@@ -69,9 +73,9 @@ public final class RecoveryJoin {
         return state;
     }
 
-    /** An ensemble without a recovery counts if this server has one, which was abandoned or has been replaced by a restore. */
+    /** An ensemble without a recovery counts if this server has or awaits one, which was abandoned or has been replaced by a restore. */
     public boolean mayJoin(HistoryReport source, boolean hasLeader) {
-        return source.recovery().exists() || (hasLeader && (own.exists() || isRepeated));
+        return source.recovery().exists() || (hasLeader && (own.exists() || isRepeated || isWaiting));
     }
 
     public Effect effect(HistoryReport source, boolean hasLeader) {
@@ -89,10 +93,38 @@ public final class RecoveryJoin {
     }
 
     /**
+     * Returns the folders with the data that was set aside. Wherever a crash interrupts this, no data can vote under the list of another history.
+     *
+     * @param sid this server's ID
+     */
+    public List<Path> apply(
+            Disk disk,
+            long sid,
+            HistoryReport source,
+            Effect effect,
+            Ensemble members,
+            QuorumRecovery.MemberWriter writer)
+            throws IOException {
+        JoinFile file = new JoinFile(disk, directories.snapshots());
+        // An empty voter that every quorum needs must vote, or no leader could restore it (hazard H19).
+        boolean mustVote = state == null && !members.decidesWithout(sid);
+        boolean waits = source.recovery().exists() && !own.isSame(source.recovery()) && !mustVote;
+        if (waits) {
+            file.write(new JoinedRecovery(source.recovery(), source.hasServedRecovery()));
+        }
+        List<Path> folders = effect == Effect.KEEPS_DATA ? List.of() : setDataAside(disk);
+        writer.write(members);
+        if (!waits) {
+            file.delete();
+        }
+        return folders;
+    }
+
+    /**
      * Leaves a server without data and without epochs, and returns the folders with its files. The quarantine marker stays, so that
      * the server starts no empty ensemble.
      */
-    public List<Path> setDataAside(Disk disk) throws IOException {
+    private List<Path> setDataAside(Disk disk) throws IOException {
         Quarantine quarantine = quarantine(disk, directories);
         if (!isRepeated && disk.exists(quarantine.marker())) {
             quarantine.lift(); // It describes earlier data.
@@ -103,6 +135,8 @@ public final class RecoveryJoin {
         // After a crash, the marker keeps the server from using half of its files.
         quarantine.declare(REASON);
         return new HistoryReplacement(disk, directories)
-                .setAside(quarantine.marker(), HistoryReplacement::belongsToHistory);
+                .setAside(
+                        quarantine.marker(),
+                        name -> HistoryReplacement.belongsToHistory(name) && !name.equals(JoinFile.NAME));
     }
 }

@@ -10,6 +10,7 @@ import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryFiles;
+import io.paddock.server.storage.recovery.JoinFile;
 import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Recovery;
@@ -18,6 +19,8 @@ import io.paddock.server.storage.recovery.VotersFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.history.JoinedRecovery;
+import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,6 +61,7 @@ public final class HistoryKeeper {
     private final LongFunction<TxnLog> logs;
     private final HistoryFiles files;
     private final EpochFiles epochs;
+    private final JoinFile joinFile;
     private final Quarantine quarantine;
     private final Consumer<LogTask> logThread;
     private final Object lock;
@@ -74,6 +78,8 @@ public final class HistoryKeeper {
 
     /** Of the tree on disk. */
     private long recoveredEpoch;
+
+    private JoinedRecovery joined = JoinedRecovery.NONE;
 
     /**
      * Creates the keeper.
@@ -100,6 +106,7 @@ public final class HistoryKeeper {
         this.logs = logs;
         this.files = new HistoryFiles(disk, directories.snapshots(), directories.logs(), options.keepReplaced);
         this.epochs = new EpochFiles(disk, directories.snapshots());
+        this.joinFile = new JoinFile(disk, directories.snapshots());
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
     }
 
@@ -123,6 +130,8 @@ public final class HistoryKeeper {
             beforeSmallFile.run();
             EpochFiles.Epochs loaded = epochs.load(lastZxid, recoveredEpoch);
             epochAtStart = loaded.current();
+            joined = loadJoin();
+            endJoinAt(loaded.accepted());
             return loaded;
         } catch (IOException e) {
             throw new StorageFailure(
@@ -219,6 +228,36 @@ public final class HistoryKeeper {
         }
     }
 
+    private JoinedRecovery loadJoin() {
+        try {
+            return joinFile.read();
+        } catch (IOException e) {
+            throw new StorageFailure("Cannot tell which recovery this server has joined: " + e.getMessage(), e);
+        }
+    }
+
+    /** After {@link #loadEpochs}, and before the log thread starts. */
+    public JoinedRecovery joined() {
+        return joined;
+    }
+
+    public void persistJoin(RecoveryId recovery) {
+        logThread.accept(log -> {
+            beforeSmallFile.run();
+            joined = new JoinedRecovery(recovery, false);
+            joinFile.write(joined);
+            return log;
+        });
+    }
+
+    /** A file that stayed would apply again to older data that an operator puts back. */
+    private void endJoinAt(long acceptedEpoch) throws IOException {
+        if (joined.recovery().exists() && !joined.isPendingAt(acceptedEpoch)) {
+            joinFile.delete();
+            joined = JoinedRecovery.NONE;
+        }
+    }
+
     public void persistVoters(RecordedVoters voters) {
         logThread.accept(log -> {
             beforeSmallFile.run();
@@ -239,6 +278,7 @@ public final class HistoryKeeper {
                 restored = false;
                 quarantine.liftIfRestored();
             }
+            endJoinAt(accepted);
             answer.run();
             return log;
         });

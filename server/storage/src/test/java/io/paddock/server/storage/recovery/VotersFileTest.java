@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.zab.wire.RecordedVoters;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,8 @@ class VotersFileTest {
             77,
             List.of(
                     EnsembleText.read("server.1=a:1:2\nserver.2=[::1]:1:2:observer;2181\nversion=100000000"),
-                    EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.1=3")));
+                    EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.1=3")),
+            new RecoveryCutoff(0x500000007L, 1_700_000_000_000L));
 
     private final SimDisk disk = Records.disk();
     private final VotersFile file = new VotersFile(disk, Records.LOGS, 77);

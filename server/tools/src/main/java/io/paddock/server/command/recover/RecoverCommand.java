@@ -140,7 +140,8 @@ public final class RecoverCommand implements Subcommand {
             List<Path> folders = DataReplacement.run(
                     local.directories(),
                     epoch,
-                    disk -> recovery.apply(disk, epoch, next, members -> configuration.write()));
+                    disk -> recovery.apply(
+                            disk, epoch, System.currentTimeMillis(), next, members -> configuration.write()));
             local.printPreviousFiles(next, epoch, folders, terminal);
         }
     }
@@ -228,7 +229,7 @@ public final class RecoverCommand implements Subcommand {
         terminal.println(
                 "Later writes are lost, even if they were acknowledged. Their versions and sequence numbers can recur.");
         terminal.println(
-                "That includes future writes. If the others serve again first, run paddock recover --join here before you start this server.");
+                "Once this recovery serves, that includes future writes. If the others serve again first, run paddock recover --join here before you start this server.");
         terminal.println("Sessions to close: " + data.tree().sessions().size() + ". Ephemeral znodes to delete: "
                 + data.tree().ephemeralCount() + ".");
         terminal.println("The new epoch is " + epoch + ", so zxids and fencing tokens keep rising.");
@@ -269,18 +270,27 @@ public final class RecoverCommand implements Subcommand {
         if (!keepsData && data.state() != null) {
             terminal.println(endOf(data.state()) + " It is from another recovery or restore, and is set aside.");
             terminal.println("Writes that only this data has are lost. Its zxids and fencing tokens can recur.");
+        } else if (data.state() != null && Zxid.epoch(data.state().lastZxid()) < epoch) {
+            terminal.println(endOf(data.state()) + " It no longer votes. Writes that only this data has are lost.");
         }
         printMembers(next, terminal);
         if (apply) {
-            local.changes(next, epoch).apply();
+            FileChanges configuration = local.changes(next, epoch);
+            configuration.tryOut();
             List<Path> folders;
             try {
-                folders = keepsData ? List.of() : data.setDataAside(FileDisk.ownerOnly());
+                folders = data.apply(
+                        FileDisk.withPermissionsOf(file -> file.resolveSibling("acceptedEpoch")),
+                        local.id(),
+                        source.peer().history(),
+                        effect,
+                        next,
+                        members -> configuration.write());
             } catch (IOException e) {
                 throw new ChangeFailure(
-                        "set the data aside",
+                        "finish the join",
                         e,
-                        "The server has the new members, and no data was deleted. Correct the cause, and repeat the command before you start the server.");
+                        "No data was deleted. Correct the cause, and repeat the command before you start the server.");
             }
             local.printPreviousFiles(next, epoch, folders, terminal);
         }

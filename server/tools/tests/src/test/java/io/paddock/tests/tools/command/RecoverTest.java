@@ -95,9 +95,16 @@ class RecoverTest {
         assertThat(run(2, 4, "status" + all)).contains("A second ensemble", ": server 1.");
 
         ensemble.server(1).kill();
-        run(1, 0, "recover --join --apply" + all);
+        assertThat(run(1, 0, "recover --join --apply" + all)).contains("It no longer votes");
+        Path joined = formerFiles(1).resolveSibling("paddock.joined");
+        assertThat(joined).exists();
+        ensemble.server(2).stop();
+        ensemble.server(3).stop();
+        ensemble.server(1).begin();
+        Eventually.eventually(LIMIT, () -> assertThat(ensemble.lastWords(1)).contains("to undo the join"));
         ensemble.start(LIMIT);
         requireRecovered(1);
+        assertThat(joined).doesNotExist();
         // On a busy machine, status rightly warns of a server that lags.
         assertThat(Eventually.eventually(LIMIT, () -> run(2, 0, "status" + all)))
                 .contains("2 of 2 voters");

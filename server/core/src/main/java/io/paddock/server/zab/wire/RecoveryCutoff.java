@@ -1,0 +1,28 @@
+package io.paddock.server.zab.wire;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The loss that an operator has accepted with {@code paddock recover}: the writes after that zxid, up to that time. It is written as a comment in a
+ * member list, which ZooKeeper and earlier releases skip.
+ *
+ * @param zxid the end of the survivor's data
+ * @param timeMs when the command ran
+ */
+public record RecoveryCutoff(long zxid, long timeMs) {
+
+    private static final Pattern COMMENT = Pattern.compile("(?m)^#cutoff ([0-9a-f]{1,16}) ([0-9]{1,18})$");
+
+    /** Returns null if the text has no such comment. */
+    public static RecoveryCutoff find(String text) {
+        Matcher comment = COMMENT.matcher(text);
+        return comment.find()
+                ? new RecoveryCutoff(Long.parseUnsignedLong(comment.group(1), 16), Long.parseLong(comment.group(2)))
+                : null;
+    }
+
+    public String toComment() {
+        return "#cutoff " + Long.toHexString(zxid) + " " + timeMs + "\n";
+    }
+}
