@@ -11,12 +11,13 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.Requests.Part;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.TreeDump;
+import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class DataDirectoryTest {
     void aDirectoryGoesBackAndForthWithoutLosingAnything(String first, int snapCount, boolean killed)
             throws IOException {
         RawClient.Session session = null;
-        SortedMap<String, String> before = null;
+        Map<String, Znode> before = null;
         for (int turn = 0; turn < 4; turn++) {
             boolean ours = (turn % 2 == 0) == first.equals("ours");
             try (ServerProcess server = start(ours ? Installation.underTest() : Installation.apache(), snapCount)) {
@@ -83,7 +84,7 @@ class DataDirectoryTest {
             RawClient.Session session = null;
             for (int turn = 0; turn < 3; turn++) {
                 session = write(server, turn, session);
-                SortedMap<String, String> before = dump(server);
+                Map<String, Znode> before = dump(server);
                 if (killed) {
                     server.kill();
                 } else {
@@ -201,15 +202,13 @@ class DataDirectoryTest {
         }
     }
 
-    private static void compare(Map<String, String> before, ServerProcess server, String what) throws IOException {
-        SortedMap<String, String> now = dump(server);
-        assertThat(now.keySet()).as(what).isEqualTo(before.keySet());
-        assertThat(now).as(what).isEqualTo(before);
+    private static void compare(Map<String, Znode> before, ServerProcess server, String what) throws IOException {
+        assertThat(TreeDump.difference(before, dump(server))).as(what).isEmpty();
     }
 
-    private static SortedMap<String, String> dump(ServerProcess server) throws IOException {
+    private static Map<String, Znode> dump(ServerProcess server) throws IOException {
         try (RawClient client = superUser(server)) {
-            SortedMap<String, String> dump = TreeDump.of(client);
+            Map<String, Znode> dump = TreeDump.of(client, "/");
             ok(client, Op.CLOSE_SESSION, Requests.EMPTY);
             return dump;
         }

@@ -46,10 +46,14 @@ public final class RawClient implements AutoCloseable {
 
     /** A connection without a session. */
     public static RawClient open(int port) throws IOException {
+        return open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    static RawClient open(InetSocketAddress server) throws IOException {
         Socket socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) ANSWER_LIMIT.toMillis());
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), (int) ANSWER_LIMIT.toMillis());
+        socket.connect(server, (int) ANSWER_LIMIT.toMillis());
         return new RawClient(socket);
     }
 

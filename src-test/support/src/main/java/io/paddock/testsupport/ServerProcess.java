@@ -52,7 +52,11 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     String ask(byte[] word, Duration limit) throws IOException {
-        return FourLetterWord.ask(new InetSocketAddress(setup.clientHost(), port), word, limit);
+        return FourLetterWord.ask(address(), word, limit);
+    }
+
+    InetSocketAddress address() {
+        return new InetSocketAddress(setup.clientHost(), port);
     }
 
     public long pid() {
