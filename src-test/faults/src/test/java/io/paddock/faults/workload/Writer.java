@@ -7,6 +7,7 @@ import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
+import io.paddock.testsupport.TreeDump;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ final class Writer {
 
     /** Finds out how many of the requests in doubt took effect: the first ones, in order. */
     private void settle(long sessionId) throws IOException {
-        Seen seen = Seen.of(client, acknowledged.root);
+        Seen seen = new Seen(TreeDump.of(client, acknowledged.root));
         Branch guess = acknowledged.copy();
         int sent = inDoubt.size();
         List<String> differences = new ArrayList<>();
