@@ -7,6 +7,7 @@ import io.paddock.client.NewNode;
 import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ class RestoredEnsembleTest {
         try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
             ensemble.start(LIMIT);
             long follower = ensemble.leader() == 1 ? 2 : 1;
-            Map<String, String> wanted;
+            Map<String, Znode> wanted;
             String zxid;
             try (Client client = Client.open(ensemble.connectString())) {
                 client.blocking().create(NewNode.persistent("/app").data("before"));

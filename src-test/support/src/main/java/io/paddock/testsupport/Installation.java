@@ -19,6 +19,11 @@ public record Installation(String name, List<Path> classPath) {
         return name.equals("Paddock");
     }
 
+    /** ZooKeeper computes digests of its tree since 3.6. */
+    public boolean hasDigests() {
+        return !name.matches("Apache 3\\.[45]\\..*");
+    }
+
     /** The server of this repository; {@code -Dpaddock.lib} names another directory of jars. */
     public static Installation paddock() {
         return paddock(

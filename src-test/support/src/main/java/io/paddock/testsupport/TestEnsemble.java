@@ -130,6 +130,11 @@ public final class TestEnsemble implements AutoCloseable {
         return servers.keySet();
     }
 
+    /** The IDs of the servers whose processes are alive. */
+    public List<Long> running() {
+        return sids().stream().filter(sid -> server(sid).isAlive()).toList();
+    }
+
     public ServerProcess server(long sid) {
         return servers.get(sid);
     }

@@ -11,6 +11,7 @@ import io.paddock.cluster.Contents;
 import io.paddock.common.ErrorCode;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,9 +146,11 @@ class MixedReleasesTest {
             acknowledged.putAll(load.finish());
         }
         Contents.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
-        Map<String, String> shown = Contents.of(ensemble, 1);
+        Map<String, Znode> shown = Contents.of(ensemble, 1);
         acknowledged.forEach(
-                (path, data) -> assertThat(shown.get(path)).as(path).endsWith(data));
+                (path, data) -> assertThat(Objects.toString(shown.get(path).data(), ""))
+                        .as(path)
+                        .endsWith(data));
     }
 
     private static long synchronizations(TestEnsemble ensemble) throws IOException {

@@ -6,6 +6,7 @@ import io.paddock.cluster.Contents;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ record Backups(Path serverDirectory) {
     }
 
     /** Restores the newest state into an empty directory, and compares what a standalone server shows there. */
-    void expectRestore(Map<String, String> contents) throws IOException, InterruptedException {
+    void expectRestore(Map<String, Znode> contents) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(serverDirectory.resolve("restored"));
         ServerSetup setup = ServerSetup.of(Installation.paddock(), directory).shortLived();
         Files.writeString(directory.resolve("zoo.cfg"), "dataDir=" + setup.dataDir() + "\n");

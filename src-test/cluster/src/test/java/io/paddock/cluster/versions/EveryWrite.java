@@ -46,7 +46,7 @@ final class EveryWrite {
     }
 
     void sendThroughEachServer() throws IOException {
-        for (long sid : Trees.running(ensemble)) {
+        for (long sid : ensemble.running()) {
             String top = "/every" + runs++;
             try (RawClient client = RawClient.session(ensemble.server(sid).port())) {
                 singleWrites(client, top);
@@ -57,7 +57,7 @@ final class EveryWrite {
                 }
                 moveAndClose(client.session(), sid % 3 + 1, top);
             }
-            for (long reader : Trees.running(ensemble)) {
+            for (long reader : ensemble.running()) {
                 expectEffects(reader, top);
             }
         }

@@ -6,6 +6,7 @@ import static io.paddock.cluster.versions.Versions.LIMIT;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.Contents;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
@@ -14,6 +15,7 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.Requests.Part;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +63,7 @@ class OfflineSwitchTest {
     void logsWithoutASnapshotAreTrustedForOneStart() throws Exception {
         startOld();
         RawClient.Session session = write("/old");
-        Map<String, String> before = usersZnodes();
+        Map<String, Znode> before = usersZnodes();
         assertThat(DataFiles.of(ensemble, ensemble.leader()).named("snapshot.")).isEmpty();
 
         config.put("snapshot.trust.empty", "true");
@@ -77,7 +79,7 @@ class OfflineSwitchTest {
 
         config.remove("snapshot.trust.empty");
         switchTo(paddock);
-        Trees.expectEqual(ensemble, acknowledged);
+        Contents.expectEqual(ensemble, acknowledged);
         for (long sid : ensemble.sids()) {
             assertThat(DataFiles.of(ensemble, sid).named("quarantine")).isEmpty();
         }
@@ -89,7 +91,7 @@ class OfflineSwitchTest {
         config.put("snapCount", "10");
         startOld();
         RawClient.Session session = write("/old");
-        Map<String, String> before = usersZnodes();
+        Map<String, Znode> before = usersZnodes();
         for (long sid : ensemble.sids()) {
             assertThat(DataFiles.of(ensemble, sid).named("snapshot.")).isNotEmpty();
         }
@@ -164,13 +166,13 @@ class OfflineSwitchTest {
     }
 
     /** Paddock adds {@code /zookeeper/config}. */
-    private Map<String, String> usersZnodes() throws Exception {
-        Map<String, String> tree = Trees.expectEqual(ensemble, acknowledged);
+    private Map<String, Znode> usersZnodes() throws Exception {
+        Map<String, Znode> tree = Contents.expectEqual(ensemble, acknowledged);
         tree.keySet().removeIf(path -> path.startsWith("/zookeeper"));
         return tree;
     }
 
-    private void expectUnchanged(Map<String, String> before, RawClient.Session session) throws Exception {
+    private void expectUnchanged(Map<String, Znode> before, RawClient.Session session) throws Exception {
         try (RawClient client = RawClient.resume(ensemble.server(2).port(), session, 0)) {
             assertThat(client.session().id()).isEqualTo(session.id());
             assertThat(usersZnodes()).isEqualTo(before);

@@ -4,6 +4,7 @@ import static io.paddock.cluster.versions.Versions.LIMIT;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.Contents;
 import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
@@ -73,7 +74,7 @@ class VersionMatrixTest {
                 List<String> acknowledged = roll(paddock, there, writes);
                 try (Scribe back = new Scribe(ensemble.connectString(), "/back", WRITE_INTERVAL)) {
                     acknowledged.addAll(roll(zooKeeper, back, writes));
-                    Trees.expectEqual(ensemble, acknowledged);
+                    Contents.expectEqual(ensemble, acknowledged);
                 }
             }
         }
@@ -125,7 +126,7 @@ class VersionMatrixTest {
         writes.sendThroughEachServer();
         List<String> acknowledged = scribe.finish();
         acknowledged.addAll(writes.created());
-        Trees.expectEqual(ensemble, acknowledged);
+        Contents.expectEqual(ensemble, acknowledged);
         return acknowledged;
     }
 
@@ -177,7 +178,7 @@ class VersionMatrixTest {
             long leader = ensemble.leader();
             loseLeaderWith("/orphan2", paddock);
             expectStartBy(Sync.SNAP, leader);
-            assertThat(Trees.expectEqual(ensemble, List.of("/before-1", "/before-2")))
+            assertThat(Contents.expectEqual(ensemble, List.of("/before-1", "/before-2")))
                     .doesNotContainKeys("/orphan1", "/orphan2");
         }
     }
@@ -226,7 +227,7 @@ class VersionMatrixTest {
                 ensemble.start(LIMIT);
                 assertThat(ensemble.mode(3)).isEqualTo("follower");
                 scribe.awaitMore(5, LIMIT);
-                Trees.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
         }
     }

@@ -11,6 +11,7 @@ import io.paddock.client.Created;
 import io.paddock.client.NewNode;
 import io.paddock.client.Transaction;
 import io.paddock.client.recipes.Queue;
+import io.paddock.cluster.Contents;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.MultiResult;
@@ -72,7 +73,7 @@ class VersionTrapsTest {
             }
             client.blocking().delete(result.of(ephemeral).path(), 0);
         }
-        Trees.expectEqual(ensemble, List.of("/a/rest", "/b/rest", "/c"));
+        Contents.expectRunningEqual(ensemble, List.of("/a/rest", "/b/rest", "/c"));
     }
 
     @Test
@@ -125,7 +126,7 @@ class VersionTrapsTest {
                 ok(other, Op.CREATE, Requests.create("/after" + type, null, 0));
             }
         }
-        Trees.expectEqual(ensemble, List.of("/after" + Op.CHECK, "/after" + Op.DELETE_CONTAINER));
+        Contents.expectRunningEqual(ensemble, List.of("/after" + Op.CHECK, "/after" + Op.DELETE_CONTAINER));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -175,7 +176,7 @@ class VersionTrapsTest {
         }
         load.get();
         assertThat(ensemble.server(2).log().lines()).noneMatch(line -> line.contains("NullPointerException"));
-        Trees.expectEqual(ensemble, List.of());
+        Contents.expectRunningEqual(ensemble, List.of());
     }
 
     /** Sends the next write before it reads a response, so that the leader nearly always has a proposal outstanding. */
@@ -197,7 +198,7 @@ class VersionTrapsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource(Versions.UNDER_TEST)
     void treesThatNoDigestHasComparedBecomeEqual(Installation zooKeeper) throws Exception {
-        assumeFalse(Versions.hasDigests(zooKeeper), "needs a ZooKeeper version that writes no digests");
+        assumeFalse(zooKeeper.hasDigests(), "needs a ZooKeeper version that writes no digests");
         startPair(zooKeeper, zooKeeper);
         try (RawClient client = session(FOLLOWER)) {
             ok(client, Op.CREATE, Requests.create("/differs", null, 0));
@@ -211,8 +212,8 @@ class VersionTrapsTest {
         try (RawClient client = session(FOLLOWER)) {
             ok(client, Op.CREATE, Requests.create("/after", null, 0));
         }
-        assertThat(Trees.running(ensemble)).containsExactly(FOLLOWER, LEADER);
-        Trees.expectEqual(ensemble, List.of("/differs", "/after"));
+        assertThat(ensemble.running()).containsExactly(FOLLOWER, LEADER);
+        Contents.expectRunningEqual(ensemble, List.of("/differs", "/after"));
     }
 
     private void startPair(Installation follower, Installation leader) throws IOException {

@@ -21,10 +21,6 @@ final class Versions {
                 .toList();
     }
 
-    static boolean hasDigests(Installation server) {
-        return !server.name().matches("Apache 3\\.[45]\\..*");
-    }
-
     static void configure(ServerSetup setup) {
         setup.beginsWithAQuorum()
                 .config("extendedTypesEnabled", "true")
