@@ -6,11 +6,9 @@ import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 
 /**
- * One direction of a connection over a {@link DelayingRelay}. One thread reads the sender's bytes, and another delivers them
+ * One direction of a connection over a {@link PeerRelay}. One thread reads the sender's bytes, and another delivers them
  * after the delay.
  */
 final class Direction {
@@ -19,8 +17,11 @@ final class Direction {
     /** On the way at a time. Linux lets a sender have 4 MiB unacknowledged, and here nobody waits for the way back. */
     private static final int WINDOW_BYTES = 2 << 20;
 
-    /** An outage may be ended before its time. */
-    private static final long LOOK_AGAIN_NANOS = 100_000_000;
+    /** Blocks until bytes that were sent at that time may arrive. The end of the stream counts as 0 bytes. */
+    @FunctionalInterface
+    interface Delay {
+        void await(long sentNanos, int bytes) throws IOException;
+    }
 
     /** The bytes of one read. An empty array marks the end of the stream. */
     private static final class Piece {
@@ -34,12 +35,10 @@ final class Direction {
 
     private final BlockingQueue<Piece> onTheWay = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW_BYTES);
-    private final LongSupplier delayNanos;
-    private final LongSupplier nanosUntilOpen;
+    private final Delay delay;
 
-    Direction(LongSupplier delayNanos, LongSupplier nanosUntilOpen) {
-        this.delayNanos = delayNanos;
-        this.nanosUntilOpen = nanosUntilOpen;
+    Direction(Delay delay) {
+        this.delay = delay;
     }
 
     /** Call before {@link #takeFrom}, for the side that has opened the connection. */
@@ -74,9 +73,10 @@ final class Direction {
     /** Until the end has arrived, which closes that socket. What it does not take any more is dropped. */
     void handTo(Socket receiver) throws InterruptedException, IOException {
         try (receiver) {
+            receiver.setTcpNoDelay(true);
             while (true) {
                 Piece piece = onTheWay.take();
-                awaitArrival(piece);
+                delay.await(piece.sentNanos, piece.bytes.length);
                 if (piece.bytes.length == 0) {
                     return;
                 }
@@ -92,15 +92,5 @@ final class Direction {
         } catch (IOException gone) {
             // The other direction tells the sender.
         }
-    }
-
-    private void awaitArrival(Piece piece) {
-        for (long left = nanosLeft(piece); left > 0; left = nanosLeft(piece)) {
-            LockSupport.parkNanos(Math.min(left, LOOK_AGAIN_NANOS));
-        }
-    }
-
-    private long nanosLeft(Piece piece) {
-        return Math.max(piece.sentNanos + delayNanos.getAsLong() - System.nanoTime(), nanosUntilOpen.getAsLong());
     }
 }

@@ -1,12 +1,16 @@
 package io.paddock.testsupport.network;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 
 /**
@@ -16,11 +20,19 @@ import java.util.function.LongFunction;
  */
 public final class HighLatencyNetwork implements Network, AutoCloseable {
 
+    /** A relay cannot refuse a caller that it has accepted, so it waits for a server that is about to listen. */
+    private static final int DIALS_MAX = 50;
+
+    private static final long DIAL_AGAIN_MS = 10;
+
+    /** The owner may end an outage early. */
+    private static final long LOOK_AGAIN_NANOS = 100_000_000;
+
     /** The address of each server, and for sid 0 that of the relays. */
     private final LongFunction<String> hosts;
 
     private final Map<Long, Site> sites = new HashMap<>();
-    private final List<DelayingRelay> lines = new ArrayList<>();
+    private final List<PeerRelay> lines = new ArrayList<>();
     /** Read by the relays' threads. */
     private volatile Duration roundTrip;
 
@@ -50,14 +62,39 @@ public final class HighLatencyNetwork implements Network, AutoCloseable {
 
     /** Answers its port. */
     private int relay(long at, long peer, int target) throws IOException {
-        DelayingRelay line = new DelayingRelay(
-                hosts.apply(0),
-                site(at),
-                site(peer),
-                new InetSocketAddress(hosts.apply(peer), target),
-                () -> roundTrip.toNanos());
+        Site near = site(at);
+        Site far = site(peer);
+        InetAddress host = InetAddress.getByName(hosts.apply(peer));
+        Direction.Delay delay = (sentNanos, bytes) -> awaitArrival(sentNanos, near, far);
+        PeerRelay line = new PeerRelay(InetAddress.getByName(hosts.apply(0)), () -> dial(host, target), delay, delay);
+        line.hideElectionAddresses();
         lines.add(line);
         return line.port();
+    }
+
+    private Socket dial(InetAddress host, int port) throws IOException, InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(roundTrip.toNanos()); // TCP's handshake.
+        for (int dials = 1; ; dials++) {
+            try {
+                return new Socket(host, port);
+            } catch (ConnectException refused) {
+                if (dials == DIALS_MAX) {
+                    throw refused;
+                }
+                Thread.sleep(DIAL_AGAIN_MS);
+            }
+        }
+    }
+
+    private void awaitArrival(long sentNanos, Site near, Site far) {
+        while (true) {
+            long outageNanos = Math.max(near.nanosUntilBack(), far.nanosUntilBack());
+            long leftNanos = Math.max(sentNanos + roundTrip.toNanos() / 2 - System.nanoTime(), outageNanos);
+            if (leftNanos <= 0) {
+                return;
+            }
+            LockSupport.parkNanos(Math.min(leftNanos, LOOK_AGAIN_NANOS));
+        }
     }
 
     /** The lines of that server carry nothing for so long from now on, whatever was said before. */
@@ -71,7 +108,7 @@ public final class HighLatencyNetwork implements Network, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (DelayingRelay line : lines) {
+        for (PeerRelay line : lines) {
             line.close();
         }
     }

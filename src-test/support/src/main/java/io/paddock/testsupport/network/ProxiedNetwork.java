@@ -1,8 +1,12 @@
 package io.paddock.testsupport.network;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Every server reaches every other one through proxies of its own. Works on any machine. A silent connection differs from
@@ -15,30 +19,24 @@ public final class ProxiedNetwork implements FragileNetwork {
     private record Door(long at, int port) {}
 
     private final Map<Way, Gate> gates = new HashMap<>();
-    private final Map<Door, Proxy> proxies = new HashMap<>();
-    private final Map<Long, Integer> electionPorts = new HashMap<>();
+    private final Map<Door, PeerRelay> proxies = new HashMap<>();
+    private final Set<Door> electionDoors = new HashSet<>();
 
     @Override
     public String line(long at, long peer, int quorumPort, int electionPort) throws IOException {
         if (at == peer) {
             return LOOPBACK.line(at, peer, quorumPort, electionPort);
         }
-        electionPorts.put(peer, electionPort);
+        electionDoors.add(new Door(at, electionPort));
         return LOOPBACK.line(at, peer, portTo(at, peer, quorumPort), portTo(at, peer, electionPort));
     }
 
     /**
-     * A server with a lower ID asks the other to open their election connection, and names its real port for that. The connection then bypasses the
-     * proxies, and votes cross a partition. After this call the proxies put their own port into that request. Call it when all servers are configured,
-     * before they start.
+     * Without this call, election connections can bypass the relays, and votes then cross a partition: see {@link ElectionGreeting}. Call it when
+     * all servers are configured, before they start.
      */
     public void proxyElectionConnections() {
-        electionPorts.forEach((from, fromPort) -> electionPorts.forEach((to, toPort) -> {
-            if (from < to) {
-                int back = proxies.get(new Door(to, fromPort)).port();
-                proxies.get(new Door(from, toPort)).replaceInFirstBytes(":" + fromPort, ":" + back);
-            }
-        }));
+        electionDoors.forEach(door -> proxies.get(door).hideElectionAddresses());
     }
 
     /** Returns a second port that leads to this loopback port. */
@@ -48,12 +46,28 @@ public final class ProxiedNetwork implements FragileNetwork {
 
     private int portTo(long at, long peer, int port) throws IOException {
         Door door = new Door(at, port);
-        Proxy proxy = proxies.get(door);
+        PeerRelay proxy = proxies.get(door);
         if (proxy == null) {
-            proxy = new Proxy(port, gate(at, peer), gate(peer, at));
+            Gate there = gate(at, peer);
+            Gate back = gate(peer, at);
+            proxy = new PeerRelay(
+                    InetAddress.getLoopbackAddress(),
+                    () -> dial(port, there, back),
+                    (sentNanos, bytes) -> there.pass(bytes),
+                    (sentNanos, bytes) -> back.pass(bytes));
             proxies.put(door, proxy);
         }
         return proxy.port();
+    }
+
+    private static Socket dial(int port, Gate there, Gate back) throws IOException {
+        there.pass();
+        try {
+            return new Socket(InetAddress.getLoopbackAddress(), port);
+        } catch (IOException refused) {
+            back.pass(); // A refusal does not cross a partition either.
+            throw refused;
+        }
     }
 
     private Gate gate(long from, long to) {
@@ -81,7 +95,7 @@ public final class ProxiedNetwork implements FragileNetwork {
 
     @Override
     public void close() throws IOException {
-        for (Proxy proxy : proxies.values()) {
+        for (PeerRelay proxy : proxies.values()) {
             proxy.close();
         }
         heal(); // Who waits at a gate finds its sockets closed.
