@@ -26,6 +26,7 @@ import io.paddock.client.recipes.Lock;
 import io.paddock.client.recipes.TreeCache;
 import io.paddock.common.Acl;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.testsupport.network.FaultyProxy;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

@@ -19,6 +19,7 @@ import io.paddock.common.protocol.WatchType;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Seeds;
+import io.paddock.testsupport.network.FaultyProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

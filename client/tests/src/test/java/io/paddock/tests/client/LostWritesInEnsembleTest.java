@@ -7,6 +7,7 @@ import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.network.FaultyProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -24,6 +24,7 @@ import io.paddock.common.Stat;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.network.FaultyProxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -13,6 +13,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.network.FaultyProxy;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,17 +1,9 @@
 package io.paddock.testsupport.network;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 
 /**
  * A relay in front of a server's client port. It measures the bytes of the requests that one connection had in flight together, and of their
@@ -22,20 +14,17 @@ import java.util.function.Consumer;
  */
 public final class InFlightMeter implements AutoCloseable {
 
-    private final int serverPort;
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final FaultyProxy proxy;
 
     /** Guarded by this. */
     private long peakBytes;
 
     public InFlightMeter(int serverPort) throws IOException {
-        this.serverPort = serverPort;
-        start(this::accept);
+        proxy = new FaultyProxy(serverPort, Exchanges::new);
     }
 
     public String connectString() {
-        return "127.0.0.1:" + listener.getLocalPort();
+        return proxy.connectString();
     }
 
     /** Returns the most bytes that were in flight since the previous call. */
@@ -49,75 +38,63 @@ public final class InFlightMeter implements AutoCloseable {
         peakBytes = Math.max(peakBytes, bytes);
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                Socket client = keep(listener.accept());
-                Socket server = keep(new Socket(InetAddress.getLoopbackAddress(), serverPort));
-                Exchanges exchanges = new Exchanges();
-                start(() -> relay(client, server, exchanges::onRequest));
-                start(() -> relay(server, client, exchanges::onResponse));
-            }
-        } catch (IOException e) {
-            // The meter is closed, or the server is gone.
-        }
-    }
-
-    private Socket keep(Socket socket) throws IOException {
-        sockets.add(socket);
-        socket.setTcpNoDelay(true);
-        return socket;
-    }
-
-    private static void relay(Socket from, Socket to, Consumer<ByteBuffer> counter) {
-        try (from;
-                to) {
-            DataInputStream in = new DataInputStream(new BufferedInputStream(from.getInputStream()));
-            for (boolean handshake = true; ; handshake = false) {
-                int length = in.readInt();
-                ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);
-                in.readFully(frame.array(), Integer.BYTES, length);
-                if (!handshake && frame.getInt(Integer.BYTES) > 0) { // Pings and events have negative xids.
-                    counter.accept(frame);
-                }
-                to.getOutputStream().write(frame.array());
-            }
-        } catch (IOException e) {
-            // One side has closed the connection.
-        }
-    }
-
-    private static void start(Runnable task) {
-        Thread thread = new Thread(task, "in-flight-meter");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     @Override
     public void close() throws IOException {
-        listener.close();
-        for (Socket socket : sockets) {
-            socket.close();
-        }
+        proxy.close();
     }
 
     /** @param answeredBefore the bytes of all exchanges that were complete when this request arrived */
     private record Request(int bytes, long answeredBefore) {}
 
     /** The requests of one connection. A server responds in their order. */
-    private final class Exchanges {
+    private final class Exchanges implements FaultyProxy.Tap {
 
         private final Deque<Request> open = new ArrayDeque<>();
         private long answeredBytes;
 
-        synchronized void onRequest(ByteBuffer frame) {
-            open.add(new Request(frame.capacity(), answeredBytes));
+        /** The length and the xid of the response that is arriving. */
+        private final ByteBuffer header = ByteBuffer.allocate(2 * Integer.BYTES);
+
+        private int receivedBytes;
+
+        @Override
+        public synchronized void onRequest(ByteBuffer frame) {
+            if (isCounted(frame)) {
+                open.add(new Request(frame.capacity(), answeredBytes));
+            }
         }
 
-        synchronized void onResponse(ByteBuffer frame) {
-            Request request = open.remove();
-            answeredBytes += request.bytes + frame.capacity();
-            record(answeredBytes - request.answeredBefore);
+        @Override
+        public synchronized void onResponseBytes(ByteBuffer bytes) {
+            while (bytes.hasRemaining()) {
+                if (header.hasRemaining()) {
+                    header.put(bytes.get());
+                    receivedBytes++;
+                    continue;
+                }
+                int frameBytes = Integer.BYTES + header.getInt(0);
+                int count = Math.min(bytes.remaining(), frameBytes - receivedBytes);
+                bytes.position(bytes.position() + count);
+                receivedBytes += count;
+                if (receivedBytes == frameBytes) {
+                    onResponse();
+                }
+            }
+        }
+
+        private void onResponse() {
+            if (isCounted(header)) {
+                Request request = open.remove();
+                answeredBytes += request.bytes + receivedBytes;
+                record(answeredBytes - request.answeredBefore);
+            }
+            header.clear();
+            receivedBytes = 0;
+        }
+
+        /** Pings and events have negative xids. The handshake has the protocol version 0 in that place. */
+        private static boolean isCounted(ByteBuffer frame) {
+            return frame.getInt(Integer.BYTES) > 0;
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.paddock.tests.client;
+package io.paddock.testsupport.network;
 
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -8,11 +8,14 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * Stands between a client and a server and misbehaves as it is told. Owned by the test that closes it; its faults may be
@@ -31,6 +34,17 @@ public final class FaultyProxy implements AutoCloseable {
         CRUMBLED
     }
 
+    /** Sees the traffic of one connection before it is passed on. Each direction calls from its own thread. */
+    interface Tap {
+
+        /** Gets a whole frame, with its length. */
+        default void onRequest(ByteBuffer frame) {}
+
+        /** Gets the bytes of one read, which need not end with a frame. */
+        default void onResponseBytes(ByteBuffer bytes) {}
+    }
+
+    private final Supplier<Tap> taps;
     private final ServerSocket listening;
     private final int serverPort;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -60,6 +74,11 @@ public final class FaultyProxy implements AutoCloseable {
     }
 
     public FaultyProxy(int serverPort) throws IOException {
+        this(serverPort, () -> new Tap() {});
+    }
+
+    FaultyProxy(int serverPort, Supplier<Tap> taps) throws IOException {
+        this.taps = taps;
         this.serverPort = serverPort;
         this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         thread(this::acceptAll, "accept");
@@ -188,21 +207,23 @@ public final class FaultyProxy implements AutoCloseable {
                 server.setTcpNoDelay(true);
                 sockets.add(client);
                 sockets.add(server);
-                thread(() -> passRequests(client, server), "requests");
-                thread(() -> passReplies(server, client), "replies");
+                Tap tap = taps.get();
+                thread(() -> passRequests(client, server, tap), "requests");
+                thread(() -> passReplies(server, client, tap), "replies");
             } catch (IOException e) {
                 // The server is down, or the proxy is being closed: the client finds out.
             }
         }
     }
 
-    private void passRequests(Socket client, Socket server) {
+    private void passRequests(Socket client, Socket server, Tap tap) {
         try {
             DataInputStream in = new DataInputStream(client.getInputStream());
             OutputStream out = server.getOutputStream();
             while (true) {
                 awaitFlow(toServer);
                 byte[] frame = frame(in);
+                tap.onRequest(ByteBuffer.wrap(frame));
                 requests.incrementAndGet();
                 if (countdown.get() > 0 && countdown.decrementAndGet() == 0) {
                     if (atRequest == AtRequest.ACT) {
@@ -237,7 +258,7 @@ public final class FaultyProxy implements AutoCloseable {
         toClient = Flow.PASSING;
     }
 
-    private void passReplies(Socket server, Socket client) {
+    private void passReplies(Socket server, Socket client, Tap tap) {
         byte[] buffer = new byte[64 << 10];
         try {
             InputStream in = server.getInputStream();
@@ -248,6 +269,7 @@ public final class FaultyProxy implements AutoCloseable {
                 if (count < 0) {
                     return;
                 }
+                tap.onResponseBytes(ByteBuffer.wrap(buffer, 0, count));
                 if (toClient == Flow.SWALLOWED || halfOpen.contains(client)) {
                     swallowed.incrementAndGet();
                 } else if (toClient == Flow.CRUMBLED) {
@@ -277,15 +299,13 @@ public final class FaultyProxy implements AutoCloseable {
 
     /** With its length. */
     private static byte[] frame(DataInputStream in) throws IOException {
-        int length = in.readInt();
+        byte[] start = new byte[4];
+        in.readFully(start);
+        int length = ByteBuffer.wrap(start).getInt();
         if (length < 0 || length > 64 << 20) {
             throw new EOFException("no frame");
         }
-        byte[] frame = new byte[4 + length];
-        frame[0] = (byte) (length >> 24);
-        frame[1] = (byte) (length >> 16);
-        frame[2] = (byte) (length >> 8);
-        frame[3] = (byte) length;
+        byte[] frame = Arrays.copyOf(start, 4 + length);
         in.readFully(frame, 4, length);
         return frame;
     }
