@@ -223,6 +223,10 @@ public final class FaultyProxy implements AutoCloseable {
             while (true) {
                 awaitFlow(toServer);
                 byte[] frame = frame(in);
+                if (isFourLetterCommand(frame)) {
+                    out.write(frame);
+                    continue;
+                }
                 tap.onRequest(ByteBuffer.wrap(frame));
                 requests.incrementAndGet();
                 if (countdown.get() > 0 && countdown.decrementAndGet() == 0) {
@@ -297,10 +301,17 @@ public final class FaultyProxy implements AutoCloseable {
         }
     }
 
-    /** With its length. */
+    private static boolean isFourLetterCommand(byte[] start) {
+        return start[0] >= 'a';
+    }
+
+    /** Returns a frame with its length, or a four-letter command. */
     private static byte[] frame(DataInputStream in) throws IOException {
         byte[] start = new byte[4];
         in.readFully(start);
+        if (isFourLetterCommand(start)) {
+            return start;
+        }
         int length = ByteBuffer.wrap(start).getInt();
         if (length < 0 || length > 64 << 20) {
             throw new EOFException("no frame");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A relay in front of a server's client port. It measures the bytes of the requests that one connection had in flight together, and of their
@@ -15,6 +16,7 @@ import java.util.Deque;
 public final class InFlightMeter implements AutoCloseable {
 
     private final FaultyProxy proxy;
+    private final AtomicLong responseBytes = new AtomicLong();
 
     /** Guarded by this. */
     private long peakBytes;
@@ -32,6 +34,11 @@ public final class InFlightMeter implements AutoCloseable {
         long peak = peakBytes;
         peakBytes = 0;
         return peak;
+    }
+
+    /** Returns the bytes that the server has sent to all sessions. */
+    public long responseBytes() {
+        return responseBytes.get();
     }
 
     private synchronized void record(long bytes) {
@@ -57,8 +64,12 @@ public final class InFlightMeter implements AutoCloseable {
 
         private int receivedBytes;
 
+        /** False for a four-letter command, whose response has no frames. */
+        private boolean isSession;
+
         @Override
         public synchronized void onRequest(ByteBuffer frame) {
+            isSession = true;
             if (isCounted(frame)) {
                 open.add(new Request(frame.capacity(), answeredBytes));
             }
@@ -66,6 +77,10 @@ public final class InFlightMeter implements AutoCloseable {
 
         @Override
         public synchronized void onResponseBytes(ByteBuffer bytes) {
+            if (!isSession) {
+                return;
+            }
+            responseBytes.addAndGet(bytes.remaining());
             while (bytes.hasRemaining()) {
                 if (header.hasRemaining()) {
                     header.put(bytes.get());

@@ -7,6 +7,7 @@ import io.paddock.common.AuthId;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.network.InFlightMeter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,8 +57,9 @@ class ScanLoadTest {
 
     @Test
     void theScanFetchesNoData() throws Exception {
-        try (MeteringRelay relay = new MeteringRelay(zookeeper.port())) {
-            assertThat(Diagnosis.of(relay.address() + "/data").figure("znodes")).isEqualTo(49);
+        try (InFlightMeter relay = new InFlightMeter(zookeeper.port())) {
+            assertThat(Diagnosis.of(relay.connectString() + "/data").figure("znodes"))
+                    .isEqualTo(49);
             assertThat(relay.responseBytes()).isLessThan(100_000);
         }
     }
@@ -65,17 +67,18 @@ class ScanLoadTest {
     @ParameterizedTest
     @CsvSource({"/lists, 265", "/acls, 25"})
     void largeListsPathsAndAclsStayWithinTheBudget(String chroot, int znodes) throws Exception {
-        try (MeteringRelay relay = new MeteringRelay(zookeeper.port())) {
-            assertThat(Diagnosis.of(relay.address() + chroot).figure("znodes")).isEqualTo(znodes);
+        try (InFlightMeter relay = new InFlightMeter(zookeeper.port())) {
+            assertThat(Diagnosis.of(relay.connectString() + chroot).figure("znodes"))
+                    .isEqualTo(znodes);
             assertThat(relay.responseBytes()).isGreaterThan(16 << 20);
-            assertThat(relay.peakBytesInFlight()).isLessThanOrEqualTo(8 << 20);
+            assertThat(relay.takePeakBytes()).isBetween(800_000L, 8L << 20);
         }
     }
 
     @Test
     void aListBeyondTheBudgetIsReportedAndNotRead() throws Exception {
-        try (MeteringRelay relay = new MeteringRelay(zookeeper.port())) {
-            Diagnosis diagnosis = Diagnosis.of(relay.address() + "/wide");
+        try (InFlightMeter relay = new InFlightMeter(zookeeper.port())) {
+            Diagnosis diagnosis = Diagnosis.of(relay.connectString() + "/wide");
             assertThat(diagnosis.findings()).anyMatch(finding -> finding.contains("140000 children"));
             assertThat(relay.responseBytes()).isLessThan(100_000);
             assertThat(diagnosis.entries("notChecked")).anyMatch(entry -> entry.startsWith("znodes /wide"));
