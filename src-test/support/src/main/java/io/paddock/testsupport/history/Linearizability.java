@@ -51,7 +51,7 @@ public final class Linearizability {
         }
     }
 
-    private static String path(Call call) {
+    static String path(Call call) {
         if (call instanceof Call.Create create) {
             return create.path();
         } else if (call instanceof Call.SetData set) {

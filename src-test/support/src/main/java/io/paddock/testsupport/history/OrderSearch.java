@@ -63,7 +63,7 @@ final class OrderSearch {
         this.answeredCount =
                 (int) operations.stream().filter(Operation::isAnswered).count();
         this.stepsMax = stepsMax;
-        this.start = Znodes.empty(named);
+        this.start = Znodes.empty(named::contains);
         this.before = new int[operations.size()];
         operations.forEach(this::noteShown);
         this.operations.forEach(operation -> calls.add(plain(operation.call())));

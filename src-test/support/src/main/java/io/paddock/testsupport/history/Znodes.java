@@ -2,8 +2,8 @@ package io.paddock.testsupport.history;
 
 import java.util.Iterator;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The data as the specification describes it, as far as the calls go: the model that a history is compared with. Immutable:
@@ -25,14 +25,14 @@ final class Znodes {
 
     private final TreeMap<String, Znode> nodes;
     /** Paths that are named by some call: of sequential znodes only these are kept. */
-    private final Set<String> named;
+    private final Predicate<String> named;
 
-    private Znodes(TreeMap<String, Znode> nodes, Set<String> named) {
+    private Znodes(TreeMap<String, Znode> nodes, Predicate<String> named) {
         this.nodes = nodes;
         this.named = named;
     }
 
-    static Znodes empty(Set<String> named) {
+    static Znodes empty(Predicate<String> named) {
         TreeMap<String, Znode> nodes = new TreeMap<>();
         nodes.put(ROOT, new Znode("", 0, 0, 0, 0));
         return new Znodes(nodes, named);
@@ -73,7 +73,7 @@ final class Znodes {
         if (nodes.containsKey(path)) {
             return stay(Result.failed(Result.NODE_EXISTS));
         }
-        boolean kept = !create.sequential() || create.ephemeral() || named.contains(path);
+        boolean kept = !create.sequential() || create.ephemeral() || named.test(path);
         TreeMap<String, Znode> after = new TreeMap<>(nodes);
         if (!parent.equals(ROOT)) {
             after.put(
