@@ -6,13 +6,19 @@ import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.NewNode;
+import io.paddock.client.NodeData;
 import io.paddock.client.Part;
 import io.paddock.client.SessionState;
 import io.paddock.client.Transaction;
 import io.paddock.common.Stat;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.history.Call;
+import io.paddock.testsupport.history.Result;
+import io.paddock.testsupport.history.WriteChecker;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +35,8 @@ public final class OrderedWriter implements AutoCloseable {
 
     public static final int IN_FLIGHT = 8;
 
-    private static final byte[] DATA = new byte[100];
+    private static final String TEXT = "x".repeat(100);
+    private static final byte[] DATA = TEXT.getBytes(StandardCharsets.UTF_8);
 
     private final String path;
     private final Duration pause;
@@ -40,6 +47,7 @@ public final class OrderedWriter implements AutoCloseable {
     private volatile boolean stopping;
 
     // Accessed by the writing thread, and by the test after that thread has ended.
+    private final WriteChecker checker;
     private int version;
     private int children;
 
@@ -47,6 +55,7 @@ public final class OrderedWriter implements AutoCloseable {
     public OrderedWriter(String connectString, String path, Duration pause) throws InterruptedException {
         this.path = path;
         this.pause = pause;
+        this.checker = WriteChecker.below(path);
         this.client = Client.builder(connectString)
                 .sessionTimeout(Duration.ofSeconds(20))
                 .listener(state -> connections.addAndGet(state == SessionState.CONNECTED ? 1 : 0))
@@ -56,15 +65,12 @@ public final class OrderedWriter implements AutoCloseable {
     }
 
     private Void run() throws InterruptedException, ExecutionException {
-        Queue<CompletableFuture<Long>> zxids = new ArrayDeque<>();
-        long lastZxid = 0;
-        for (int sent = 0; !stopping || sent % 3 != 0 || !zxids.isEmpty(); ) {
-            if (zxids.size() < IN_FLIGHT && (!stopping || sent % 3 != 0)) {
-                zxids.add(send(sent++ % 3));
+        Queue<CompletableFuture<Runnable>> checks = new ArrayDeque<>();
+        for (int sent = 0; !stopping || sent % 3 != 0 || !checks.isEmpty(); ) {
+            if (checks.size() < IN_FLIGHT && (!stopping || sent % 3 != 0)) {
+                checks.add(send(sent++ % 3));
             } else {
-                long zxid = zxids.remove().get();
-                assertThat(zxid).as("the zxid of a write to %s", path).isGreaterThan(lastZxid);
-                lastZxid = zxid;
+                checks.remove().get().run();
                 if (completed.incrementAndGet() % IN_FLIGHT == 0) {
                     LockSupport.parkNanos(pause.toNanos());
                 }
@@ -73,39 +79,34 @@ public final class OrderedWriter implements AutoCloseable {
         return null;
     }
 
-    /** Returns the zxid of the write, after a check of its result. */
-    private CompletableFuture<Long> send(int kind) {
+    /** Returns the check of the write's result. The caller runs these checks in the order of the writes. */
+    private CompletableFuture<Runnable> send(int kind) {
+        Call set = new Call.SetData(path, TEXT, version);
+        Call create = new Call.Create(path + "/n", "", false, true);
         if (kind == 0) {
-            int before = version++;
-            return client.setData(path, DATA, before).thenApply(stat -> checkSet(stat, before));
+            return client.setData(path, DATA, version++)
+                    .thenApply(stat -> () -> checker.committed(set, Result.written(stat.version()), stat.mzxid()));
         }
         int number = children++;
         NewNode child = NewNode.persistent(path + "/n").sequential();
         if (kind == 1) {
-            return client.create(child).thenApply(created -> checkCreate(created, number));
+            return client.create(child)
+                    .thenApply(node -> () -> checker.committed(
+                            create, Result.created(node.path()), node.stat().czxid()));
         }
-        int before = version++;
         Transaction multi = new Transaction();
-        Part<Stat> set = multi.setData(path, DATA, before);
-        Part<Created> create = multi.create(child);
-        multi.delete(childPath(number - 1), 0);
-        multi.delete(childPath(number), 0);
-        return client.commit(multi).thenApply(result -> {
-            assertThat(checkSet(result.of(set), before))
-                    .isEqualTo(checkCreate(result.of(create), number))
-                    .isEqualTo(result.zxid());
-            return result.zxid();
+        Part<Stat> written = multi.setData(path, DATA, version++);
+        Part<Created> created = multi.create(child);
+        List<String> deleted = List.of(childPath(number - 1), childPath(number));
+        deleted.forEach(each -> multi.delete(each, 0));
+        return client.commit(multi).thenApply(result -> () -> {
+            checker.committed(set, Result.written(result.of(written).version()), result.zxid());
+            checker.answered(create, Result.created(result.of(created).path()));
+            deleted.forEach(each -> checker.answered(new Call.Delete(each, 0), Result.done()));
+            assertThat(result.zxid())
+                    .isEqualTo(result.of(written).mzxid())
+                    .isEqualTo(result.of(created).stat().czxid());
         });
-    }
-
-    private static long checkSet(Stat stat, int versionBefore) {
-        assertThat(stat.version()).isEqualTo(versionBefore + 1);
-        return stat.mzxid();
-    }
-
-    private long checkCreate(Created created, int number) {
-        assertThat(created.path()).isEqualTo(childPath(number));
-        return created.stat().czxid();
     }
 
     private String childPath(int number) {
@@ -141,10 +142,10 @@ public final class OrderedWriter implements AutoCloseable {
         stopping = true;
         task.get();
         BlockingClient zk = client.blocking();
-        assertThat(zk.getData(path).version()).isEqualTo(version);
+        NodeData stored = zk.getData(path);
+        checker.answered(new Call.Get(path), Result.read(stored.text(), stored.version()));
         assertThat(zk.getChildren(path).names()).isEmpty();
-        assertThat(zk.create(NewNode.persistent(path + "/n").sequential()).path())
-                .isEqualTo(childPath(children));
+        send(1).get().run();
     }
 
     @Override

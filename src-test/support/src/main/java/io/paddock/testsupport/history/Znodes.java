@@ -1,6 +1,7 @@
 package io.paddock.testsupport.history;
 
 import java.util.Iterator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -69,7 +70,9 @@ final class Znodes {
         if (above == null) {
             return stay(Result.failed(Result.NO_NODE));
         }
-        String path = create.sequential() ? create.path() + "%010d".formatted(above.creations) : create.path();
+        String path = create.sequential()
+                ? create.path() + String.format(Locale.ROOT, "%010d", above.creations)
+                : create.path();
         if (nodes.containsKey(path)) {
             return stay(Result.failed(Result.NODE_EXISTS));
         }
