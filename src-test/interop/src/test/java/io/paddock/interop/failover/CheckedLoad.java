@@ -4,6 +4,9 @@ import static io.paddock.interop.failover.PinnedClient.LIMIT;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.history.Call;
+import io.paddock.testsupport.history.Result;
+import io.paddock.testsupport.history.WriteChecker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +25,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 
 /**
  * A client that pipelines cycles of requests and knows every response and watch event in advance. A write that is lost, doubled or reordered
@@ -47,6 +51,7 @@ final class CheckedLoad implements AutoCloseable {
     /** The number of the next event, by the znode of the load that causes the event. */
     private final Map<String, Integer> nextEvents = new HashMap<>();
 
+    private final WriteChecker checker;
     private boolean running;
     private int sent;
     private int completed;
@@ -55,6 +60,7 @@ final class CheckedLoad implements AutoCloseable {
     CheckedLoad(String server) throws IOException, InterruptedException, KeeperException {
         client = new PinnedClient(server);
         home = client.zk().create(ROOT + "/", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+        checker = WriteChecker.below(home);
         client.zk().addWatch(ROOT, this::onEvent, AddWatchMode.PERSISTENT_RECURSIVE);
     }
 
@@ -105,27 +111,32 @@ final class CheckedLoad implements AutoCloseable {
         int cycle = sent++;
         int version = 2 * cycle;
         String item = item(home, cycle);
+        Call create = new Call.Create(home + "/", "", true, true);
         ZooKeeper zk = client.zk();
         zk.setData(
                 home,
                 null,
                 version,
-                (rc, path, context, stat) -> expect("setData", rc, Code.OK, () -> stat.getVersion() == version + 1),
+                (rc, path, context, stat) -> expect("setData", rc, Code.OK, () -> checkSet(version, stat)),
                 null);
         zk.create(
                 home + "/",
                 null,
                 Ids.OPEN_ACL_UNSAFE,
                 CreateMode.EPHEMERAL_SEQUENTIAL,
-                (rc, path, context, name) -> expect("create", rc, Code.OK, () -> name.equals(item)),
+                (rc, path, context, name) ->
+                        expect("create", rc, Code.OK, () -> checker.answered(create, Result.created(name))),
                 null);
         zk.getData(
                 home,
                 oneTimeWatcher,
-                (rc, path, context, data, stat) ->
-                        expect("getData", rc, Code.OK, () -> stat.getVersion() == version + 1),
+                (rc, path, context, data, stat) -> expect(
+                        "getData",
+                        rc,
+                        Code.OK,
+                        () -> checker.answered(new Call.Get(home), Result.read("", stat.getVersion()))),
                 null);
-        zk.delete(home, WRONG_VERSION, (rc, path, context) -> expect("delete", rc, Code.BADVERSION, () -> true), null);
+        zk.delete(home, WRONG_VERSION, (rc, path, context) -> expect("delete", rc, Code.BADVERSION, () -> {}), null);
         zk.multi(
                 List.of(Op.check(item, 0), Op.setData(home, null, version + 1), Op.delete(item, 0)),
                 (rc, path, context, results) -> onMulti(cycle, rc, results),
@@ -133,23 +144,31 @@ final class CheckedLoad implements AutoCloseable {
     }
 
     private synchronized void onMulti(int cycle, int rc, List<OpResult> results) {
-        expect(
-                "multi",
-                rc,
-                Code.OK,
-                () -> cycle == completed
-                        && ((OpResult.SetDataResult) results.get(1)).getStat().getVersion() == 2 * cycle + 2);
+        expect("multi", rc, Code.OK, () -> {
+            assertThat(cycle).isEqualTo(completed);
+            checkSet(2 * cycle + 1, ((OpResult.SetDataResult) results.get(1)).getStat());
+            checker.answered(new Call.Delete(item(home, cycle), 0), Result.done());
+        });
         completed++;
         if (running && problems.isEmpty()) {
             sendCycle();
         }
     }
 
-    private synchronized void expect(String request, int rc, Code expected, BooleanSupplier hasExpectedResult) {
+    private void checkSet(int version, Stat stat) {
+        checker.committed(new Call.SetData(home, "", version), Result.written(stat.getVersion()), stat.getMzxid());
+    }
+
+    /** ZooKeeper's event thread would only log a failure, so the test's thread gets it as a problem. */
+    private synchronized void expect(String request, int rc, Code expected, Runnable checkResult) {
         if (Code.get(rc) != expected) {
             report(request + " of cycle " + completed + " ended with " + Code.get(rc));
-        } else if (!hasExpectedResult.getAsBoolean()) {
-            report(request + " of cycle " + completed + " has a wrong result");
+            return;
+        }
+        try {
+            checkResult.run();
+        } catch (AssertionError wrong) {
+            report(request + " of cycle " + completed + ": " + wrong.getMessage());
         }
     }
 
