@@ -8,18 +8,16 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.cluster.Contents;
+import io.paddock.cluster.Scribe;
 import io.paddock.common.ErrorCode;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
-import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +36,7 @@ class MixedReleasesTest {
     /** More than the commit log of a test server holds, which is 32 MB. */
     private static final int MEGABYTES_FOR_A_SNAP = 40;
 
+    private static final int PROGRESS = 4 * Scribe.BATCH;
     private static final String LARGE = "/large";
 
     @TempDir
@@ -59,16 +58,16 @@ class MixedReleasesTest {
                         .property("zookeeper.snapshotSizeFactor", "-1"))) {
             ensemble.startLedByTheThird(LIMIT);
             assertThat(ensemble.leader()).isEqualTo(3);
-            try (PipelinedLoad one = load(ensemble, 1);
-                    PipelinedLoad two = load(ensemble, 2);
-                    PipelinedLoad three = load(ensemble, 3)) {
-                List<PipelinedLoad> loads = List.of(one, two, three);
+            try (Scribe one = load(ensemble, 1);
+                    Scribe two = load(ensemble, 2);
+                    Scribe three = load(ensemble, 3)) {
+                List<Scribe> loads = List.of(one, two, three);
                 catchUpByDiffAndBySnap(ensemble, 1, loads);
 
                 ensemble.server(3).kill();
                 eventually(LIMIT, () -> assertThat(ensemble.leader()).isIn(1L, 2L));
-                one.awaitProgress(LIMIT);
-                two.awaitProgress(LIMIT);
+                one.awaitMore(PROGRESS, LIMIT);
+                two.awaitMore(PROGRESS, LIMIT);
                 ensemble.start(LIMIT);
                 catchUpByDiffAndBySnap(ensemble, 3, loads);
 
@@ -83,14 +82,14 @@ class MixedReleasesTest {
         Installation release = Installation.release();
         try (TestEnsemble ensemble = TestEnsemble.of(directory, release, release, release)) {
             ensemble.start(LIMIT);
-            try (PipelinedLoad one = load(ensemble, 1);
-                    PipelinedLoad two = load(ensemble, 2);
-                    PipelinedLoad three = load(ensemble, 3);
+            try (Scribe one = load(ensemble, 1);
+                    Scribe two = load(ensemble, 2);
+                    Scribe three = load(ensemble, 3);
                     Client owner = Client.builder(ensemble.connectString())
                             .sessionTimeout(Duration.ofSeconds(40))
                             .open()) {
                 owner.blocking().create(NewNode.ephemeral("/owned"));
-                List<PipelinedLoad> loads = List.of(one, two, three);
+                List<Scribe> loads = List.of(one, two, three);
                 awaitProgress(loads);
                 replaceEachServer(ensemble, Installation.paddock(), loads);
                 replaceEachServer(ensemble, release, loads);
@@ -126,7 +125,7 @@ class MixedReleasesTest {
         }
     }
 
-    private static void replaceEachServer(TestEnsemble ensemble, Installation next, List<PipelinedLoad> loads)
+    private static void replaceEachServer(TestEnsemble ensemble, Installation next, List<Scribe> loads)
             throws Exception {
         long leader = ensemble.leader();
         List<Long> leaderLast = ensemble.sids().stream()
@@ -140,28 +139,23 @@ class MixedReleasesTest {
         }
     }
 
-    private static void expectAcknowledgedWrites(TestEnsemble ensemble, List<PipelinedLoad> loads) throws Exception {
-        Map<String, String> acknowledged = new HashMap<>();
-        for (PipelinedLoad load : loads) {
-            acknowledged.putAll(load.finish());
+    private static void expectAcknowledgedWrites(TestEnsemble ensemble, List<Scribe> loads) throws Exception {
+        List<String> acknowledged = new ArrayList<>();
+        for (Scribe load : loads) {
+            acknowledged.addAll(load.finish());
         }
-        Contents.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
-        Map<String, Znode> shown = Contents.of(ensemble, 1);
-        acknowledged.forEach(
-                (path, data) -> assertThat(Objects.toString(shown.get(path).data(), ""))
-                        .as(path)
-                        .endsWith(data));
+        Contents.expectEqual(ensemble, acknowledged);
     }
 
     private static long synchronizations(TestEnsemble ensemble) throws IOException {
         return count(ensemble, 3, "zk_diff_count") + count(ensemble, 3, "zk_snap_count");
     }
 
-    private static PipelinedLoad load(TestEnsemble ensemble, long sid) throws InterruptedException {
-        return new PipelinedLoad(ensemble.server(sid).connectString(), "/at" + sid + "-");
+    private static Scribe load(TestEnsemble ensemble, long sid) throws InterruptedException {
+        return Scribe.pipelined(ensemble.server(sid).connectString(), "/at" + sid + "-");
     }
 
-    private static void catchUpByDiffAndBySnap(TestEnsemble ensemble, long follower, List<PipelinedLoad> loads)
+    private static void catchUpByDiffAndBySnap(TestEnsemble ensemble, long follower, List<Scribe> loads)
             throws Exception {
         awaitProgress(loads);
         long leader = ensemble.leader();
@@ -170,7 +164,7 @@ class MixedReleasesTest {
         for (String counter : List.of("zk_diff_count", "zk_snap_count")) {
             long before = count(ensemble, leader, counter);
             ensemble.server(follower).kill();
-            loads.get((int) leader - 1).awaitProgress(LIMIT);
+            loads.get((int) leader - 1).awaitMore(PROGRESS, LIMIT);
             if (counter.equals("zk_snap_count")) {
                 overflowCommitLog(ensemble, leader);
             }
@@ -182,9 +176,9 @@ class MixedReleasesTest {
         }
     }
 
-    private static void awaitProgress(List<PipelinedLoad> loads) throws Exception {
-        for (PipelinedLoad load : loads) {
-            load.awaitProgress(LIMIT);
+    private static void awaitProgress(List<Scribe> loads) throws Exception {
+        for (Scribe load : loads) {
+            load.awaitMore(PROGRESS, LIMIT);
         }
     }
 
