@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.testsupport.EmbeddedMembers;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,9 +18,7 @@ import java.util.function.ObjIntConsumer;
 /** Servers in this process, each with its console. Their ids begin at 1. Owned by the test that closes it. */
 final class ConsoleEnsemble implements AutoCloseable {
 
-    private static final int PORTS_PER_SERVER = 4;
-
-    private final List<Integer> ports;
+    private final EmbeddedMembers members;
     private final List<EmbeddedServer> servers = new ArrayList<>();
 
     /**
@@ -29,28 +26,16 @@ final class ConsoleEnsemble implements AutoCloseable {
      * @param settings changes the configuration of the server with that id
      */
     ConsoleEnsemble(Path directory, int observers, ObjIntConsumer<Configuration> settings) throws IOException {
-        ports = FreePorts.some(PORTS_PER_SERVER * (3 + observers));
+        members = new EmbeddedMembers(directory, 1, 2, 3)
+                .set("tickTime", "2000")
+                .set("initLimit", "20")
+                .set("syncLimit", "20")
+                .set("admin.enableServer", "true");
+        for (int id = 4; id <= 3 + observers; id++) {
+            members.add(id, "observer");
+        }
         for (int id = 1; id <= 3; id++) {
-            Path data = Files.createDirectories(directory.resolve("server" + id));
-            Files.writeString(data.resolve("myid"), Integer.toString(id));
-            Configuration server = new Configuration()
-                    .withoutSystemProperties()
-                    .dataDir(data)
-                    .set("tickTime", "2000")
-                    .set("initLimit", "20")
-                    .set("syncLimit", "20")
-                    .set("admin.enableServer", "true")
-                    .set("admin.serverPort", Integer.toString(adminPort(id)));
-            for (int member = 1; member <= 3 + observers; member++) {
-                server.set(
-                        "server." + member,
-                        "127.0.0.1:%d:%d:%s;127.0.0.1:%d"
-                                .formatted(
-                                        port(member, 2),
-                                        port(member, 3),
-                                        member > 3 ? "observer" : "participant",
-                                        clientPort(member)));
-            }
+            Configuration server = Configuration.of(members.prepare(id)).withoutSystemProperties();
             settings.accept(server, id);
             servers.add(EmbeddedServer.start(server));
         }
@@ -62,16 +47,12 @@ final class ConsoleEnsemble implements AutoCloseable {
         });
     }
 
-    private int port(int id, int kind) {
-        return ports.get(PORTS_PER_SERVER * (id - 1) + kind);
-    }
-
     int clientPort(int id) {
-        return port(id, 0);
+        return members.clientPort(id);
     }
 
     int adminPort(int id) {
-        return port(id, 1);
+        return members.adminPort(id);
     }
 
     String url(int id) {

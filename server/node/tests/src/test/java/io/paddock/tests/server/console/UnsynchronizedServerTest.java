@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.AccessList;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.testsupport.EmbeddedMembers;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -19,20 +18,12 @@ class UnsynchronizedServerTest {
 
     @Test
     void onlyTheSuperUserReadsTheSessionJournal(@TempDir Path data) throws Exception {
-        Files.writeString(data.resolve("myid"), "1");
-        int port = FreePorts.one();
-        Configuration configuration = new Configuration()
+        EmbeddedMembers members = new EmbeddedMembers(data, 1, 2, 3).set("admin.enableServer", "true");
+        int port = members.adminPort(1);
+        Configuration configuration = Configuration.of(members.prepare(1))
                 .withoutSystemProperties()
-                .dataDir(data)
-                .set("clientPort", Integer.toString(FreePorts.one()))
-                .set("initLimit", "10")
-                .set("syncLimit", "5")
-                .set("admin.enableServer", "true")
-                .set("admin.serverPort", Integer.toString(port))
                 .set("DigestAuthenticationProvider.superDigest", AccessList.digestId("super", "secret"));
-        for (int id = 1; id <= 3; id++) {
-            configuration.set("server." + id, "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
-        }
+
         try (EmbeddedServer server = EmbeddedServer.start(configuration)) {
             Eventually.eventually(
                     Duration.ofSeconds(20),

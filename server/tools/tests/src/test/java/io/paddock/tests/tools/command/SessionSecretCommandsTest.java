@@ -9,6 +9,7 @@ import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.testsupport.EmbeddedMembers;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -25,7 +26,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -48,8 +48,7 @@ class SessionSecretCommandsTest {
     private static final int SESSION_MS = 600_000;
 
     private final Map<Integer, EmbeddedServer> servers = new HashMap<>();
-    private final List<Integer> ports = new ArrayList<>();
-    private final StringBuilder members = new StringBuilder();
+    private EmbeddedMembers members;
 
     @TempDir
     private Path folder;
@@ -61,11 +60,9 @@ class SessionSecretCommandsTest {
 
     @Test
     void statusNamesEveryDifferenceAndIsDegradedOnlyIfASessionCannotMove() throws Exception {
-        for (int id = 0; id < 2; id++) {
-            ports.add(FreePorts.one());
-            members.append("\nserver.%d=127.0.0.1:%d:%d;127.0.0.1:%d"
-                    .formatted(id, FreePorts.one(), FreePorts.one(), ports.get(id)));
-        }
+        members = new EmbeddedMembers(folder, 0, 1)
+                .set("maxSessionTimeout", Integer.toString(SESSION_MS))
+                .set("paddock.leaderSilenceMs", "10000");
         start(0, null);
         start(1, null);
         assertThat(awaitStatus(0, "HEALTHY")).doesNotContainIgnoringCase("session");
@@ -77,14 +74,14 @@ class SessionSecretCommandsTest {
         awaitStatus(3, "of server 0 cannot be checked by server 1. It lacks");
         openSession();
         awaitStatus(3, "0 protected, 2 unprotected. Computed passwords work on server 1.");
-        assertThat(paddock("doctor --json --server 127.0.0.1:" + ports.get(0))).contains("session-secret");
+        assertThat(paddock("doctor --json --server " + members.address(0))).contains("session-secret");
 
         start(1, NEW + "\naccept " + OLD);
         assertThat(awaitStatus(3, "of server 1 cannot be checked by server 0. Its"))
                 .doesNotContain("by server 1");
         start(1, OLD);
         awaitStatus(0, "every server issues", "1 protected, 1 unprotected.");
-        assertThat(paddock("status --json --server 127.0.0.1:" + ports.get(0)).replace(" ", ""))
+        assertThat(paddock("status --json --server " + members.address(0)).replace(" ", ""))
                 .contains("\"unprotected_sessions\":1", "\"session_secret\":{\"issues\":\"");
 
         start(0, "accept " + OLD);
@@ -159,28 +156,25 @@ class SessionSecretCommandsTest {
         if (servers.containsKey(id)) {
             servers.remove(id).close();
         }
-        Path data = Files.createDirectories(folder.resolve(Integer.toString(id)));
-        Files.writeString(data.resolve("myid"), Integer.toString(id));
-        String key = text == null ? "" : "\nsessionSecretFile=" + Files.writeString(data.resolve("secret"), text);
-        Path config = Files.writeString(
-                data.resolve("zoo.cfg"),
-                "initLimit=10\nsyncLimit=5\nadmin.enableServer=false\nmaxSessionTimeout=" + SESSION_MS + "\ndataDir="
-                        + data + members + key);
-        servers.put(
-                id,
-                EmbeddedServer.start(
-                        Configuration.of(config).withoutSystemProperties().set("paddock.leaderSilenceMs", "10000")));
+        Configuration config = Configuration.of(members.prepareFile(id)).withoutSystemProperties();
+        if (text != null) {
+            config.set(
+                    "sessionSecretFile",
+                    Files.writeString(folder.resolve("server" + id + "/secret"), text)
+                            .toString());
+        }
+        servers.put(id, EmbeddedServer.start(config));
     }
 
     private void openSession() throws Exception {
-        try (RawClient client = RawClient.open(ports.get(0))) {
+        try (RawClient client = RawClient.open(members.clientPort(0))) {
             assertThat(client.connect(Requests.connectNew(SESSION_MS)).id()).isNotZero();
         }
     }
 
     private String awaitStatus(int exit, String... expected) {
         return Eventually.eventually(LIMIT, () -> {
-            String output = paddock("status --server 127.0.0.1:" + ports.get(0));
+            String output = paddock("status --server " + members.address(0));
             assertThat(output).startsWith(exit + " ").contains("2 of 2 voters").contains(expected);
             return output;
         });

@@ -9,9 +9,8 @@ import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
-import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.EmbeddedMembers;
 import java.io.ByteArrayOutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,33 +26,23 @@ class StatusIdsTest {
 
     @Test
     void everyAddressShowsEachServerOnce() throws Exception {
-        List<String> ids = List.of("0", "256", Long.toString(Long.MAX_VALUE - 255));
-        List<Integer> ports = FreePorts.some(12);
+        long[] ids = {0, 256, Long.MAX_VALUE - 255};
+        EmbeddedMembers members = new EmbeddedMembers(folder, ids).set("admin.enableServer", "true");
         List<EmbeddedServer> servers = new ArrayList<>();
         try {
-            for (String id : ids) {
-                Path data = Files.createDirectory(folder.resolve(id));
-                Files.writeString(data.resolve("myid"), id);
-                Configuration values = new Configuration()
-                        .dataDir(data)
-                        .set("initLimit", "10")
-                        .set("syncLimit", "5")
-                        .set("admin.enableServer", "true")
-                        .set("admin.serverPort", ports.get(9 + servers.size()).toString());
-                for (int i = 0; i < 3; i++) {
-                    values.set(
-                            "server." + ids.get(i),
-                            "127.0.0.1:" + ports.get(3 + i) + ":" + ports.get(6 + i) + ";127.0.0.1:" + ports.get(i));
-                }
-                servers.add(EmbeddedServer.start(values));
+            for (long id : ids) {
+                servers.add(EmbeddedServer.start(Configuration.of(members.prepare(id))));
             }
-            for (int i = 0; i < 3; i++) {
-                for (String address : List.of("localhost:" + ports.get(i), "http://127.0.0.1:" + ports.get(9 + i))) {
+            for (long id : ids) {
+                for (String address :
+                        List.of("localhost:" + members.clientPort(id), "http://127.0.0.1:" + members.adminPort(id))) {
                     eventually(Duration.ofSeconds(60), () -> {
                         ByteArrayOutputStream out = new ByteArrayOutputStream();
                         PaddockMain.run(new Terminal(out, out, Map.of()), "status", "--json", "--server", address);
                         JsonNode status = new ObjectMapper().readTree(out.toByteArray());
-                        assertThat(status.findValuesAsText("id")).isEqualTo(ids);
+                        assertThat(status.findValuesAsText("id"))
+                                .map(Long::valueOf)
+                                .containsExactly(ids[0], ids[1], ids[2]);
                         assertThat(status.get("summary").asText()).startsWith("3 of 3 voters are in sync.");
                         return assertThat(status.findValues("tree_bytes"))
                                 .hasSize(3)

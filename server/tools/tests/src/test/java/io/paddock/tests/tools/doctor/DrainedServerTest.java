@@ -6,15 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.runtime.PaddockServer;
-import io.paddock.testsupport.FreePorts;
-import java.nio.file.Files;
+import io.paddock.testsupport.EmbeddedMembers;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,27 +22,13 @@ class DrainedServerTest {
 
     @Test
     void aDrainIsNamedAndTheScanAvoidsTheServer() throws Exception {
-        List<Integer> ports = FreePorts.some(9);
-        Map<String, String> values = new HashMap<>(Map.of(
-                "initLimit", "10",
-                "syncLimit", "5",
-                "admin.enableServer", "false",
-                "forceSync", "no",
-                "paddock.leaderSilenceMs", "10000"));
-        for (int i = 0; i < 3; i++) {
-            values.put(
-                    "server." + (i + 1),
-                    "127.0.0.1:" + ports.get(i) + ":" + ports.get(3 + i) + ";127.0.0.1:" + ports.get(6 + i));
-        }
-        String all =
-                ports.subList(6, 9).stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        EmbeddedMembers members =
+                new EmbeddedMembers(directory, 1, 2, 3).set("forceSync", "no").set("paddock.leaderSilenceMs", "10000");
+        String all = String.join(",", members.address(1), members.address(2), members.address(3));
         List<PaddockServer> servers = new ArrayList<>();
         try {
             for (int id = 1; id <= 3; id++) {
-                Path data = Files.createDirectories(directory.resolve("data" + id));
-                Files.writeString(data.resolve("myid"), String.valueOf(id));
-                values.put("dataDir", data.toString());
-                ConfigResult result = ServerConfigReader.read(null, values, new Properties());
+                ConfigResult result = ServerConfigReader.read(members.prepareFile(id), new Properties());
                 PaddockServer server =
                         new PaddockServer(((ConfigResult.Accepted) result).config(), (thread, cause) -> {});
                 server.start();
@@ -57,8 +39,8 @@ class DrainedServerTest {
             eventually(() -> {
                 Diagnosis diagnosis = Diagnosis.of(all);
                 diagnosis.assertFinds(
-                        "warning availability 127.0.0.1:" + ports.get(6) + ": .*drained",
-                        "warning availability 127.0.0.1:" + ports.get(7) + ": .*drained");
+                        "warning availability " + members.address(1) + ": .*drained",
+                        "warning availability " + members.address(2) + ": .*drained");
                 assertThat(diagnosis.figure("znodes")).isEqualTo(4);
             });
             servers.get(2).parts().clients().drainState().drain();

@@ -17,6 +17,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.testing.TestServer;
+import io.paddock.testsupport.EmbeddedMembers;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
@@ -143,28 +144,16 @@ class EnsembleDoctorTest {
 
     @Test
     void membersOutsideTheConnectStringAreFoundByTheirLines() throws Exception {
-        List<Integer> ports = FreePorts.some(9);
+        EmbeddedMembers members =
+                new EmbeddedMembers(directory, 1, 2, 3).set("forceSync", "no").set("paddock.leaderSilenceMs", "10000");
         List<EmbeddedServer> servers = new ArrayList<>();
         try (ProxiedNetwork network = new ProxiedNetwork()) {
             for (int id = 1; id <= 3; id++) {
-                Path data = Files.createDirectories(directory.resolve("data" + id));
-                Files.writeString(data.resolve("myid"), String.valueOf(id));
-                Configuration values = new Configuration()
-                        .dataDir(data)
-                        .set("initLimit", "10")
-                        .set("syncLimit", "5")
-                        .set("admin.enableServer", "false")
-                        .set("forceSync", "no")
-                        .set("paddock.leaderSilenceMs", "10000");
-                for (int i = 0; i < 3; i++) {
-                    values.set(
-                            "server." + (i + 1),
-                            "127.0.0.1:" + ports.get(i) + ":" + ports.get(3 + i) + ";127.0.0.1:" + ports.get(6 + i));
-                }
-                servers.add(EmbeddedServer.start(values));
+                servers.add(EmbeddedServer.start(Configuration.of(members.prepare(id))));
             }
             // These servers allow no more commands than by default.
-            for (int port : ports.subList(6, 9)) {
+            for (int id = 1; id <= 3; id++) {
+                int port = members.clientPort(id);
                 // Like localhost on a real server, this address is in no server.N line.
                 String alias = "127.0.0.1:" + network.alias(port);
                 eventually(() -> {
