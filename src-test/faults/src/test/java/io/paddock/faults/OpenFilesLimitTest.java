@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,8 +91,7 @@ class OpenFilesLimitTest {
                 .config("metricsPort", String.valueOf(metricsPort))
                 .config("metricsPortAddress", "127.0.0.1")
                 .config("snapCount", "20");
-        Files.writeString(Files.createDirectories(setup.dataDir()).resolve("myid"), "1");
-        return setup;
+        return setup.myid(1);
     }
 
     /** Returns how many sessions the server has admitted. */

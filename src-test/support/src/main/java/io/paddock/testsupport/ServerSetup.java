@@ -112,6 +112,19 @@ public final class ServerSetup {
         return this;
     }
 
+    /** Writes {@code myid} into the data directory now. */
+    public ServerSetup myid(long sid) throws IOException {
+        Files.writeString(Files.createDirectories(dataDir()).resolve("myid"), sid + "\n");
+        return this;
+    }
+
+    /** Makes the server the only voter of an ensemble, with the ID 1. */
+    public ServerSetup soleVoter() throws IOException {
+        return config("standaloneEnabled", "false")
+                .config("server.1", "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one())
+                .myid(1);
+    }
+
     public Path dataDir() {
         return Path.of(config.get("dataDir"));
     }

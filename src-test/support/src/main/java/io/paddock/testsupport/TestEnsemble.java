@@ -3,7 +3,6 @@ package io.paddock.testsupport;
 import io.paddock.testsupport.network.Network;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,8 +97,7 @@ public final class TestEnsemble implements AutoCloseable {
         setup.config("clientPortAddress", network.clientHost(sid));
         setup.wrappedIn(network.command(sid));
         more.accept(setup);
-        Files.createDirectories(setup.dataDir());
-        Files.writeString(setup.dataDir().resolve("myid"), sid + "\n");
+        setup.myid(sid);
         ClassArchives.ofServer(installation); // Now: members that are begun together must not wait for it in between.
         ServerProcess process = setup.prepared();
         process.usePort(ports.get(sid).client());

@@ -31,7 +31,6 @@ import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,9 +73,7 @@ class ApachePeerTest {
         for (Peer peer : ensemble.peers()) {
             setup.config("server." + peer.sid(), EnsembleText.line(peer));
         }
-        Files.createDirectories(setup.dataDir());
-        Files.writeString(setup.dataDir().resolve("myid"), String.valueOf(sid));
-        ServerProcess apache = setup.prepared();
+        ServerProcess apache = setup.myid(sid).prepared();
         apache.begin();
         return apache;
     }

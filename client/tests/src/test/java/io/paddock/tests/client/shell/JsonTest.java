@@ -2,12 +2,10 @@ package io.paddock.tests.client.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -159,14 +157,11 @@ class JsonTest {
     @Test
     void aRefusedChangeOfMembersIsOneErrorWithItsReason() throws IOException {
         server.close();
-        List<Integer> ports = FreePorts.some(2);
-        ServerSetup member = ServerSetup.of(Installation.paddock(), folder.resolve("member"))
-                .config("server.1", "127.0.0.1:" + ports.get(0) + ":" + ports.get(1))
-                .config("standaloneEnabled", "false")
+        server = ServerSetup.of(Installation.paddock(), folder.resolve("member"))
+                .soleVoter()
                 .config("reconfigEnabled", "true")
-                .config("skipACL", "yes");
-        Files.writeString(Files.createDirectories(member.dataDir()).resolve("myid"), "1");
-        server = member.start();
+                .config("skipACL", "yes")
+                .start();
         assertThat(run("reconfig -remove 1").err().lines())
                 .singleElement()
                 .asString()

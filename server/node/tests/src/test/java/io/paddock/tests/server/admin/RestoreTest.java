@@ -90,20 +90,12 @@ class RestoreTest {
         }
     }
 
-    private ServerProcess startSoleMember(String name) throws IOException {
-        ServerSetup setup = setup(Installation.underTest(), name)
-                .config("standaloneEnabled", "false")
-                .config("initLimit", "10")
-                .config("syncLimit", "5")
-                .config("server.1", "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
-        Files.writeString(Files.createDirectories(setup.dataDir()).resolve("myid"), "1");
-        return setup.start();
-    }
-
     @ParameterizedTest(name = "as the only member of an ensemble: {0}")
     @ValueSource(booleans = {false, true})
     void aServerGoesBackStaysThereAndKeepsWhatItHad(boolean member) throws IOException {
-        try (ServerProcess server = member ? startSoleMember("server") : start(Installation.underTest(), "server")) {
+        try (ServerProcess server = member
+                ? setup(Installation.underTest(), "server").soleVoter().start()
+                : start(Installation.underTest(), "server")) {
             RawClient.Session session;
             long lastZxid;
             byte[] snapshot;

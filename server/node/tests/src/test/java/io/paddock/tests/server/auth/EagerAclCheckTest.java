@@ -3,7 +3,6 @@ package io.paddock.tests.server.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.AclEntry;
-import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -15,7 +14,6 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,7 +49,8 @@ class EagerAclCheckTest {
     void everyRefusalAndItsZxidAreApaches() throws IOException {
         Map<String, String> theirs;
         Map<String, String> ours;
-        try (ServerProcess apache = leaderOfOne().start()) {
+        try (ServerProcess apache =
+                setup(Installation.apache(), "apache").soleVoter().start()) {
             theirs = answers(apache);
         }
         try (ServerProcess paddock = setup(Installation.underTest(), "ours").start()) {
@@ -59,14 +58,6 @@ class EagerAclCheckTest {
         }
         assertThat(ours).containsExactlyEntriesOf(theirs);
         assertThat(ours.values()).contains("-102 zxid 0", "-114 zxid 0", "-102 zxid +1", "0 zxid +1");
-    }
-
-    private ServerSetup leaderOfOne() throws IOException {
-        ServerSetup setup = setup(Installation.apache(), "apache");
-        Files.createDirectories(setup.dataDir());
-        Files.writeString(setup.dataDir().resolve("myid"), "1");
-        return setup.config("standaloneEnabled", "false")
-                .config("server.1", "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
     }
 
     private ServerSetup setup(Installation installation, String name) {

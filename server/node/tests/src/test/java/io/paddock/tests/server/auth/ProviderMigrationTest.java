@@ -98,8 +98,7 @@ class ProviderMigrationTest {
                         "-Xmx128m",
                         "-XX:+UseSerialGC") // The default options would record a CDS archive for this class path.
                 .config("authProvider.1", provider.getName());
-        Files.writeString(Files.createDirectories(setup.dataDir()).resolve("myid"), id + "\n");
-        return setup;
+        return setup.myid(id);
     }
 
     private static void copy(String resource, Path classes) throws IOException {

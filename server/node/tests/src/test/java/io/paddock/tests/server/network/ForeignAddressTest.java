@@ -8,7 +8,6 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,8 +39,8 @@ class ForeignAddressTest {
                 .config("metricsProvider.httpPort", "0")
                 .config("standaloneEnabled", Boolean.toString(!key.equals("server.1")))
                 .config("server.1", "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one())
-                .config(key, value);
-        Files.writeString(Files.createDirectories(setup.dataDir()).resolve("myid"), "1");
+                .config(key, value)
+                .myid(1);
         try (ServerProcess server = setup.prepared()) {
             server.begin();
             eventually(
