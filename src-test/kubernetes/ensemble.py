@@ -2,7 +2,8 @@
 
 import re
 
-from namespace import eventually, fetch, require
+from checks import expect
+from namespace import eventually, fetch
 
 # Many JVMs share few cores, so a leader can stall for more than the default timeout of 1 s. Without a core dump, a crashed JVM
 # ends at once. ZOO_PROBE_PORT saves a JVM in each start.
@@ -85,14 +86,14 @@ class Ensemble:
         self.ns.on_pod = count
         self.ns.sh(script)
         self.ns.on_pod = lambda pod: None
-        require(counts and min(counts) >= ready, f"{ready} servers should have stayed ready, but the counts were {counts}")
+        expect(counts and min(counts) >= ready, f"{ready} servers should have stayed ready, but the counts were {counts}")
 
     def require_clean_exits(self, stops):
         """At least that many servers of this build have stopped with exit code 0. Only those that the scenario has crashed have failed."""
         exits = [each for each in list(self.ns.exits.values()) if each["image"] == self.ns.images.current]
         failed = [f"{each['pod']}: {each['reason']} {each['exitCode']}" for each in exits if each["exitCode"] != 0]
-        require(len(failed) == self.crashes, f"{self.crashes} servers were crashed, but these have failed: {failed}")
-        require(len(exits) - len(failed) >= stops, f"fewer than {stops} graceful stops were seen: {exits}")
+        expect(len(failed) == self.crashes, f"{self.crashes} servers were crashed, but these have failed: {failed}")
+        expect(len(exits) - len(failed) >= stops, f"fewer than {stops} graceful stops were seen: {exits}")
         self.ns.note(f"{len(exits) - len(failed)} graceful stops, {self.crashes} crashes")
 
     def client_pod(self):
@@ -145,7 +146,7 @@ class Client:
         except BrokenPipeError:
             pass  # Its output has the reason.
         answer = self._process.stdout.readline()
-        require(answer.startswith("ok "), f"the client {self._path} has {answer or 'ended'}")
+        expect(answer.startswith("ok "), f"the client {self._path} has {answer or 'ended'}")
         self.writes, longest_ms = map(int, answer.split()[1:])
         self._longest_ms = max(self._longest_ms, longest_ms)
         self._ns.log(f"{self._path}: {self.writes} writes; the slowest since the last check took {longest_ms} ms")

@@ -11,6 +11,8 @@ import traceback
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "python"))
+import chart_docs
 import manual
 import namespace
 import scenarios_data
@@ -18,6 +20,7 @@ import scenarios_image
 import scenarios_recovery
 import scenarios_rollouts
 import test_rendering
+from checks import Failure, interrupted
 from images import Images
 
 RESULTS = manual.ROOT / "target/kubernetes/results"
@@ -53,7 +56,7 @@ def run(name, context, images):
             space.create()
             SCENARIOS[name](space)
         failure = None
-    except namespace.Failure as error:
+    except Failure as error:
         failure = str(error)
     except Exception:
         failure = traceback.format_exc()
@@ -102,12 +105,12 @@ def main():
             results = list(pool.map(lambda name: run(name, options.context, images), names))
         except KeyboardInterrupt:
             print("Interrupted. Deleting the namespaces.", flush=True)
-            namespace.interrupted.set()
+            interrupted.set()
             pool.shutdown(cancel_futures=True)
             return 130
     print(f"{sum(results)} of {len(results)} scenarios passed in {time.monotonic() - started:.0f} s")
-    if all(results) and len(results) == len(SCENARIOS) and manual.unused():
-        print(f"FAILED: no scenario runs these blocks of the manual: {manual.unused()}")
+    if all(results) and len(results) == len(SCENARIOS) and chart_docs.unused():
+        print(f"FAILED: no scenario runs these blocks of the manual: {chart_docs.unused()}")
         return 1
     return 0 if all(results) else 1
 

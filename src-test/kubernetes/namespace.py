@@ -10,39 +10,21 @@ import subprocess
 import tempfile
 import threading
 import time
-import urllib.request
 from contextlib import ExitStack
 from pathlib import Path
 
 import yaml
 
-import manual
+import chart_docs
+from checks import HTTP, expect, interrupted, wait_until
 
 PREFIX = "paddock-test-"
 PATIENCE_SECONDS = 300
 COMMAND_SECONDS = 600
-HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-
-# Set by Ctrl-C. The scenarios then fail, and delete their namespaces.
-interrupted = threading.Event()
-
-
-class Failure(Exception):
-    pass
-
-
-def require(condition, failure):
-    if not condition:
-        raise Failure(failure)
 
 
 def eventually(what, condition):
-    """Returns the first true result of the condition."""
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not (result := condition()):
-        require(time.monotonic() < deadline, f"waited {PATIENCE_SECONDS} s for {what}")
-        require(not interrupted.wait(1), "interrupted")
-    return result
+    return wait_until(condition, what, PATIENCE_SECONDS, pause=1)
 
 
 def fetch(url):
@@ -84,7 +66,7 @@ class Namespace(ExitStack):
         self._transcript = self.enter_context((self.results / "transcript.log").open("a", buffering=1))
         self.directory = Path(self.enter_context(tempfile.TemporaryDirectory()))
         (self.directory / "deploy").mkdir()
-        (self.directory / "deploy/helm").symlink_to(manual.CHART.parent)
+        (self.directory / "deploy/helm").symlink_to(chart_docs.CHART.parent)
 
         config = json.loads(subprocess.check_output(["kubectl", "config", "view", "--minify", "--flatten", "-ojson", "--context", self._context]))
         config["contexts"][0]["context"]["namespace"] = self.name
@@ -127,9 +109,9 @@ class Namespace(ExitStack):
 
     def sh(self, script, check=True, cleanup=False):
         """Runs commands that may use the manual's shell function and image name. Returns their output and errors."""
-        script = manual.IMAGE.sub(self.images.current, script).strip()
+        script = chart_docs.IMAGE.sub(self.images.current, script).strip()
         self.log(f"$ {script}")
-        process = self._popen(manual.block("Change the configuration or the image") + script, stdin=subprocess.DEVNULL, stderr=subprocess.STDOUT)
+        process = self._popen(chart_docs.block("Change the configuration or the image") + script, stdin=subprocess.DEVNULL, stderr=subprocess.STDOUT)
         deadline = time.monotonic() + COMMAND_SECONDS
         output = None
         while output is None:
@@ -140,16 +122,16 @@ class Namespace(ExitStack):
                     end(process)
                     output = process.communicate()[0] + "\nThe command was interrupted, or took too long."
         self.log(output)
-        require(process.returncode == 0 or not check, f"{script}\n{output[-2000:]}")
+        expect(process.returncode == 0 or not check, f"{script}\n{output[-2000:]}")
         return output
 
     def follow(self, heading, number=0):
         """Runs a block of the manual."""
-        return self.sh(manual.block(heading, number))
+        return self.sh(chart_docs.block(heading, number))
 
     def refuses(self, script, reason):
         output = self.sh(f"if {script}; then echo 'It was not refused.'; exit 1; fi")
-        require(re.search(reason, output), f"{script} failed for another reason than '{reason}':\n{output}")
+        expect(re.search(reason, output), f"{script} failed for another reason than '{reason}':\n{output}")
 
     def create_object(self, item):
         self.write("object.yaml", item)

@@ -8,7 +8,8 @@ import urllib.parse
 import yaml
 
 import manual
-from namespace import eventually, fetch, require
+from checks import expect
+from namespace import eventually, fetch
 
 INTERVAL = "10s"
 
@@ -87,11 +88,11 @@ class Prometheus:
     def fired(self, severity):
         """Returns the names of the alerts that have fired since the start."""
         series = self.query(f'max_over_time(ALERTS{{alertstate="firing", severity="{severity}"}}[1d])')
-        require(series is not None, "Prometheus does not answer")
+        expect(series is not None, "Prometheus does not answer")
         return sorted({each["alertname"] for each in series})
 
     def require_no_critical_alert(self):
         eventually("the scrapes of the final pods", lambda: self.query("min(paddock:up) == 1"))
         critical = self.fired("critical")
-        require(not critical, f"critical alerts have fired: {critical}")
+        expect(not critical, f"critical alerts have fired: {critical}")
         self._ns.note(f"no critical alert; warnings: {', '.join(self.fired('warning')) or 'none'}")

@@ -7,9 +7,10 @@ from pathlib import Path
 
 import yaml
 
-import manual
+import chart_docs
+from checks import expect
 from ensemble import DRY_RUN, JAVA, RESTRICTED, SMALL, Ensemble
-from namespace import eventually, require
+from namespace import eventually
 from prometheus import Prometheus
 
 
@@ -32,24 +33,24 @@ def backup(ns):
 
     def restore(script):
         zxids = re.findall(r"(?s)Restored .*?(0x[0-9a-f]+).*?epoch is (\d+)", ns.sh(script))
-        require(len(zxids) == 3 and len(set(zxids)) == 1, f"the jobs have restored {zxids}")
+        expect(len(zxids) == 3 and len(set(zxids)) == 1, f"the jobs have restored {zxids}")
         ns.follow("Restore a backup", 1)
         ensemble.await_leader()
 
-    restore(manual.block("Restore a backup", 0))
-    require(client.verify() == client.writes, "the restored servers have other writes")
+    restore(chart_docs.block("Restore a backup", 0))
+    expect(client.verify() == client.writes, "the restored servers have other writes")
     ns.refuses("kubectl exec paddock-2 -- zkCli.sh get /after-the-backup", "does not exist")
     # Helm 4 reports a conflict when it changes a field that another program owns.
     managers = ns.sh("kubectl get statefulset,cronjob --show-managed-fields -o 'jsonpath={..manager}'").split()
-    require(not [name for name in managers if name.startswith("kubectl")], f"fields belong to {managers}")
+    expect(not [name for name in managers if name.startswith("kubectl")], f"fields belong to {managers}")
 
     ns.sh("helm uninstall paddock --cascade=foreground; kubectl delete pvc -l app=paddock; kubectl wait --for=delete pod -l app=paddock --timeout=5m")
     ns.sh("helm install paddock deploy/helm/paddock -f my-values.yaml --set image=registry.example.com/paddock:1,backup.suspend=true")
     ensemble.await_leader()
     option = f"--set 'restore.args={{--epoch,1000,--time,{time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(point))}}}'"
-    restore(manual.block("Restore a backup", 0).replace("--show-only", f"{option} --show-only"))
+    restore(chart_docs.block("Restore a backup", 0).replace("--show-only", f"{option} --show-only"))
     restored = client.verify(writes=early_writes)
-    require(restored < client.writes, "the restore has ignored the point in time")
+    expect(restored < client.writes, "the restore has ignored the point in time")
     ns.note(f"restored all writes, and then the first {restored}")
     ensemble.require_clean_exits(stops=3)
 
@@ -64,15 +65,15 @@ def volumes(ns):
     if json.loads(ns.sh(f"kubectl get storageclass {old['storageClassName']} -o json")).get("allowVolumeExpansion"):
         ns.follow("Grow the volumes", 0)
     else:
-        manual.block("Grow the volumes", 0)
+        chart_docs.block("Grow the volumes", 0)
         ns.note("the claims were not resized, because the storage class does not allow it")
     ns.follow("Grow the volumes", 1)
-    require(ensemble.identities() == before, "the new size has restarted a server")
+    expect(ensemble.identities() == before, "the new size has restarted a server")
 
     ns.follow("Replace a lost volume", 0)
     ensemble.await_leader()
     new = ns.get("persistentvolumeclaims/data-paddock-2")["spec"]
-    require(new["volumeName"] != old["volumeName"] and new["resources"]["requests"]["storage"] == "20Gi", f"the new claim is {new}")
+    expect(new["volumeName"] != old["volumeName"] and new["resources"]["requests"]["storage"] == "20Gi", f"the new claim is {new}")
     client.stop()
     prometheus.require_no_critical_alert()
     ensemble.require_clean_exits(stops=1)
@@ -87,19 +88,19 @@ def bitnami(ns):
     client.verify()
     find = "find /bitnami/zookeeper/data /bitnami/log/version-2 -name 'snapshot.*' -o -name 'log.*'"
     files = {f"zk-zookeeper-{pod}": ns.sh(f"kubectl exec zk-zookeeper-{pod} -- {find}").split() for pod in range(3)}
-    require(all(len(found) >= 2 for found in files.values()), f"ZooKeeper has written only {files}")
+    expect(all(len(found) >= 2 for found in files.values()), f"ZooKeeper has written only {files}")
     address = ns.get("services/zk-zookeeper")["spec"]["clusterIP"]
     ns.create_claim("backups")
-    values = yaml.safe_load(manual.IMAGE.sub(ns.images.current, manual.block("Translate the values")))
+    values = yaml.safe_load(chart_docs.IMAGE.sub(ns.images.current, chart_docs.block("Translate the values")))
     values["storage"]["log"] = {"size": "8Gi"}
     ns.write("from-bitnami.yaml", {**SMALL, **values, "backup": {"claimName": "backups", "suspend": True}})
     ns.follow("Replace the servers")
     ensemble.await_leader()
-    require(ns.get("services/zk-zookeeper")["spec"]["clusterIP"] == address, "the client Service has a new address")
+    expect(ns.get("services/zk-zookeeper")["spec"]["clusterIP"] == address, "the client Service has a new address")
     for pod, found in files.items():  # The client cannot tell, because the leader would also fill an empty server.
         ns.sh(f"kubectl exec {pod} -- ls " + " ".join(found).replace("/bitnami/zookeeper", "").replace("/bitnami/log", "/datalog"))
     client.stop()
-    ns.sh(manual.block("Backups").replace("paddock-", "zk-zookeeper-"))
+    ns.sh(chart_docs.block("Backups").replace("paddock-", "zk-zookeeper-"))
     eventually("the backup in the server's metrics", lambda: ensemble.metrics("zk-zookeeper-0").get("backup_count"))
     ensemble.require_clean_exits(stops=0)
 
@@ -108,16 +109,16 @@ def memory(ns):
     """Greedy clients on a full tree do not get a server killed, with the default memory limit and JVM options."""
     defaults = {"resources": {"requests": {"cpu": "100m"}}, "jvmFlags": [], "extraEnv": []}
     ensemble = Ensemble(ns).install(**defaults, replicas=1, config={"maxClientCnxns": 0}, storage={"ephemeral": True})
-    require(not ns.get("persistentvolumeclaims")["items"], "ephemeral servers have claims")
+    expect(not ns.get("persistentvolumeclaims")["items"], "ephemeral servers have claims")
     client, before = ensemble.client(), ensemble.identities()
     tree_mb, sessions = ns.sh(f"kubectl exec client -- {JAVA} GreedyClients paddock-0.paddock 45 2>'{ns.results}/greedy.log'").split()[-2:]
-    require(ensemble.identities() == before and not ns.exits, f"the server has ended: {ns.exits}")
+    expect(ensemble.identities() == before and not ns.exits, f"the server has ended: {ns.exits}")
     client.stop(servers=1)
     script = "grep VmHWM /proc/1/status; cat /sys/fs/cgroup/memory.max 2>/dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes"
     peak_kb, limit = map(int, re.findall(r"\d+", ns.sh(f"kubectl exec paddock-0 -- bash -c '{script}'")))
-    require(limit == 1 << 30, f"the memory limit is {limit}")
-    require(int(sessions) >= 450, f"only {sessions} greedy sessions were opened")
-    require(peak_kb > 700 << 10, f"the clients have made the server use only {peak_kb >> 10} MB, which proves nothing")
+    expect(limit == 1 << 30, f"the memory limit is {limit}")
+    expect(int(sessions) >= 450, f"only {sessions} greedy sessions were opened")
+    expect(peak_kb > 700 << 10, f"the clients have made the server use only {peak_kb >> 10} MB, which proves nothing")
     ns.note(f"{tree_mb} MB of znodes and {sessions} greedy sessions: at most {peak_kb >> 10} MB resident of {limit >> 20} MB")
 
 
@@ -134,7 +135,7 @@ def single(ns):
     }
     ensemble = Ensemble(ns).install(**values)
     log = ns.server_log("paddock-0")
-    require(f"command URL /{text}\n" in log and " ERROR " not in log, f"the server has logged:\n{log}")
+    expect(f"command URL /{text}\n" in log and " ERROR " not in log, f"the server has logged:\n{log}")
     ns.sh("kubectl exec paddock-0 -- bash -c 'test -f /tmp/first && grep -x maxSessionTimeout=1000000 /conf/zoo.cfg'")
     ns.sh("helm uninstall paddock; kubectl wait --for=delete pod -l app=paddock --timeout=5m")
     ns.sh("helm install paddock deploy/helm/paddock -f my-values.yaml --set image=registry.example.com/paddock:1")

@@ -4,9 +4,11 @@ import re
 import secrets
 import shlex
 
+import chart_docs
 import manual
+from checks import expect
 from ensemble import JAVA, SMALL, Ensemble
-from namespace import eventually, require
+from namespace import eventually
 from prometheus import Prometheus
 
 HEADING = "Recover from quorum loss"
@@ -27,7 +29,7 @@ class Locks:
             pass  # Its output has the reason.
         answer = self._process.stdout.readline()
         self._ns.log(f"locks: {' '.join(words)}: {answer}")
-        require(answer.startswith("ok "), f"the lock client has {answer or 'ended'}")
+        expect(answer.startswith("ok "), f"the lock client has {answer or 'ended'}")
         return "{} writes under the lock, {} lost with the quorum".format(*answer.split()[1:])
 
 
@@ -45,29 +47,29 @@ def recovery(ns):
     prometheus = Prometheus(ns)
 
     def step(command):
-        return manual.block(HEADING, 1) + command
+        return chart_docs.block(HEADING, 1) + command
 
     ns.sh("kubectl delete pvc data-{,log-}paddock-{1,2} --wait=false; kubectl delete pod paddock-1 paddock-2 --now")
     for pod in pods[1:]:
         eventually(f"{pod} to wait for data", lambda: "has no data" in ns.server_log(pod))
     # This also shows that the other scenarios would have seen an alert.
     eventually("the alert PaddockNoQuorum", lambda: "PaddockNoQuorum" in prometheus.fired("critical"))
-    require(not any(ensemble.page(pod, "/readyz") for pod in pods), "a server is ready although two volumes are lost")
+    expect(not any(ensemble.page(pod, "/readyz") for pod in pods), "a server is ready although two volumes are lost")
     ns.refuses(step("recovery 0 apply"), "needs stopped servers")
 
     ns.follow(HEADING, 0)
-    report = ns.sh(step("set +e\n" + manual.block(HEADING, 2)), check=False)
-    require("usable" in report and "empty" in report, f"the inspection does not show the survivor:\n{report}")
+    report = ns.sh(step("set +e\n" + chart_docs.block(HEADING, 2)), check=False)
+    expect("usable" in report and "empty" in report, f"the inspection does not show the survivor:\n{report}")
     ns.refuses(step("recovery 1 apply"), "has no data")
-    require("Nothing was changed" in ns.sh(step(manual.block(HEADING, 3))), "there is no preview")
-    ns.sh(step(manual.block(HEADING, 4)))
+    expect("Nothing was changed" in ns.sh(step(chart_docs.block(HEADING, 3))), "there is no preview")
+    ns.sh(step(chart_docs.block(HEADING, 4)))
     ensemble.await_leader()
     locks.ask("recovered")
     locks.ask("verify", *servers)
     eventually("three voters", lambda: "3 of 3 voters" in ns.sh("kubectl exec paddock-0 -- paddock status", check=False))
 
     # The other two servers now form a quorum without the survivor's data.
-    ns.sh(manual.block("Replace a lost volume").replace("paddock-2", "paddock-0"))
+    ns.sh(chart_docs.block("Replace a lost volume").replace("paddock-2", "paddock-0"))
     ensemble.await_leader()
     ns.note(locks.ask("verify", *servers))
 
@@ -123,7 +125,7 @@ class Containers:
 
 def entrypoint(ns):
     """Two of three containers are lost, twice. A temporary container recovers first with all voters, and then with one."""
-    block = manual.read("docs/deploy/containers.md")[HEADING, 0]
+    block = manual.blocks_by_heading("deploy/containers.md")[HEADING, 0]
     containers, servers = Containers(ns), Containers.ADDRESSES
     for server in (1, 2, 3):
         containers.replace(server)
@@ -143,7 +145,7 @@ def entrypoint(ns):
     containers.destroy(1, 3)
     alone = containers.adapt(block, 2).replace("1,2,3", "2")
     advice = re.search("ZOO_SERVERS=.*", ns.sh(alone, check=False))
-    require(advice, "the refusal does not name the variables")
+    expect(advice, "the refusal does not name the variables")
     variables = dict(word.split("=", 1) for word in shlex.split(advice[0]))
     containers.configure(2, **variables)
     ns.sh(alone[: alone.index(f"{containers.engine} start")])

@@ -2,9 +2,11 @@
 
 import re
 
+import chart_docs
 import manual
+from checks import expect
 from ensemble import DRY_RUN, SMALL, Ensemble
-from namespace import eventually, fetch, require
+from namespace import eventually, fetch
 from prometheus import Prometheus
 
 
@@ -33,19 +35,19 @@ def install(ns):
         config={"admin.serverAddress": "127.0.0.1"},
     )
     client, prometheus = ensemble.client(), Prometheus(ns)
-    require("Mode: " in ns.sh("kubectl exec paddock-0 -- zkServer.sh status"), "status shows no mode")
-    require("paddock-replica" in ns.sh("kubectl exec paddock-0 -- jstack 1 | grep paddock-"), "jstack shows no server")
+    expect("Mode: " in ns.sh("kubectl exec paddock-0 -- zkServer.sh status"), "status shows no mode")
+    expect("paddock-replica" in ns.sh("kubectl exec paddock-0 -- jstack 1 | grep paddock-"), "jstack shows no server")
     for pod in ensemble.pods():
         log = ns.server_log(pod)
-        require("Reading configuration from" in log, f"the log of {pod} lacks its start")
+        expect("Reading configuration from" in log, f"the log of {pod} lacks its start")
         errors = re.findall(".* ERROR .*", log)
-        require(not errors, f"{pod} has logged {errors}")
+        expect(not errors, f"{pod} has logged {errors}")
     address = ns.forward("paddock-0", 8080)
-    require("<html" in fetch(f"http://{address}/console/"), "the console does not answer")
+    expect("<html" in fetch(f"http://{address}/console/"), "the console does not answer")
 
     leader = ensemble.await_leader()
     ns.sh(f"kubectl delete pod {leader}")
-    require(ensemble.await_leader() != leader, f"{leader} has not handed over")
+    expect(ensemble.await_leader() != leader, f"{leader} has not handed over")
     client.check()
 
     ns.sh("helm upgrade paddock deploy/helm/paddock --reset-then-reuse-values --set image=localhost/missing:1,imagePullPolicy=Never")
@@ -56,7 +58,7 @@ def install(ns):
     ns.follow("Change the configuration or the image", 2)
     finish(ensemble, client, prometheus, stops=2)
     series = sorted(each["instance"] for each in prometheus.panel("Ready"))
-    require(series == sorted(ensemble.pods()), f"the dashboard shows the series {series}")
+    expect(series == sorted(ensemble.pods()), f"the dashboard shows the series {series}")
 
 
 def upgrade(ns):
@@ -69,13 +71,13 @@ def upgrade(ns):
     ns.sh("helm upgrade paddock deploy/helm/paddock --reuse-values --dry-run=server >/dev/null")
     ns.follow("Change the configuration or the image", 1)
     images = {pod["spec"]["containers"][0]["image"] for pod in ensemble.pods().values()}
-    require(images == {ns.images.current}, f"the pods run {images}")
+    expect(images == {ns.images.current}, f"the pods run {images}")
     client.check()
     before = transfers(ns)
     ns.sh(r"upgrade --set 'config.autopurge\.purgeInterval=auto'")
     made = transfers(ns) - before
-    require(1 <= len(made) <= 2, f"the rolling update has caused these transfers of leadership: {made}")
-    require("also runs after a snapshot" in ns.server_log("paddock-0"), "the server does not purge by size")
+    expect(1 <= len(made) <= 2, f"the rolling update has caused these transfers of leadership: {made}")
+    expect("also runs after a snapshot" in ns.server_log("paddock-0"), "the server does not purge by size")
     finish(ensemble, client, prometheus)
 
 
@@ -102,16 +104,16 @@ def scale(ns):
         ns.sh("kubectl rollout status statefulset/paddock")
 
     ns.refuses(f"{DRY_RUN} --set replicas=5", "by one per upgrade")
-    to_four, to_five = manual.block("Scale the ensemble", 0).split("&&")
+    to_four, to_five = chart_docs.block("Scale the ensemble", 0).split("&&")
     with_elections(to_four, 2, 1)
     ns.refuses(f"{DRY_RUN} --set replicas=3", "voters=3 first")
     ensemble.roll(to_five, ready=3)
     leader = ensemble.metrics(ensemble.await_leader(5))
-    require((leader["quorum_size"], leader["synced_followers"]) == (5, 4), "the leader does not have 5 voters")
+    expect((leader["quorum_size"], leader["synced_followers"]) == (5, 4), "the leader does not have 5 voters")
     client.check()
     client.verify(5)
 
-    four_voters, three_voters, to_three = manual.block("Scale the ensemble", 1).split("&&")
+    four_voters, three_voters, to_three = chart_docs.block("Scale the ensemble", 1).split("&&")
     ensemble.roll(four_voters, ready=3)
     client.check()
     with_elections(three_voters, 2)
@@ -152,8 +154,8 @@ def tls(ns):
         address = ns.forward(pod, 2281)
         eventually(f"the reload in {pod}", lambda: "CN=second" in ns.server_log(pod))
         shown = ns.sh(f"openssl s_client -connect {address} -CAfile ca.pem -cert app.pem -key app.pem | grep ^subject", check=False)
-        require(re.search("subject=CN ?= ?second", shown), f"{pod} does not show the renewed certificate")
-    require(ensemble.identities() == before, "the renewal has restarted a server")
+        expect(re.search("subject=CN ?= ?second", shown), f"{pod} does not show the renewed certificate")
+    expect(ensemble.identities() == before, "the renewal has restarted a server")
     finish(ensemble, client, prometheus)
 
 
@@ -176,12 +178,12 @@ def sasl(ns):
     client = ensemble.client(flags="-Djava.security.auth.login.config=/client/jaas.conf -Dzookeeper.fips-mode=false")
     anonymous.stop()
     ns.follow("SASL", 1)
-    require("sasl: app" in ns.sh("kubectl exec paddock-0 -- zkCli.sh whoami"), "the shell in the pod has no SASL identity")
+    expect("sasl: app" in ns.sh("kubectl exec paddock-0 -- zkCli.sh whoami"), "the shell in the pod has no SASL identity")
     ns.refuses("kubectl exec paddock-0 -- env -u CLIENT_JVMFLAGS zkCli.sh get /greeting", "(?i)auth")
     ns.sh("kubectl exec paddock-0 -- grep -x quorum.auth.serverRequireSasl=true /conf/zoo.cfg")
     ns.write("session.secret", "a-secret-only-for-this-scenario-0123456789")
     ns.follow("Session secret", 0)
-    require("every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status"), "the servers do not share a session secret")
+    expect("every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status"), "the servers do not share a session secret")
     finish(ensemble, client, prometheus)
 
 
@@ -191,7 +193,7 @@ def manifest(ns):
     def apply(root, image):
         (ns.directory / "deploy/kubernetes").mkdir(exist_ok=True)
         ns.write("deploy/kubernetes/paddock.yaml", (root / "deploy/kubernetes/paddock.yaml").read_text().replace("cpu: 500m", "cpu: 50m"))
-        ns.sh(manual.IMAGE.sub(image, manual.block("Without Helm", 0)))
+        ns.sh(chart_docs.IMAGE.sub(image, chart_docs.block("Without Helm", 0)))
 
     apply(ns.images.release_directory, ns.images.release)
     ns.write("my-values.yaml", {"resources": {"requests": {"cpu": "50m"}}})

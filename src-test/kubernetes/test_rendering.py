@@ -14,9 +14,10 @@ from pathlib import Path
 
 import yaml
 
-import manual
-from manual import CHART, ROOT
-from namespace import require
+import chart_docs
+from chart_docs import CHART
+from checks import expect
+from manual import ROOT
 
 PLAINTEXT = {}
 BOTH_PORTS = {"tls": {"secretName": "tls", "plaintextClients": True}}
@@ -145,7 +146,7 @@ def rendering(namespace):
     """What helm makes of the chart's values, and what it refuses."""
     output = io.StringIO()
     result = unittest.TextTestRunner(output).run(unittest.defaultTestLoader.loadTestsFromTestCase(RenderingTest))
-    require(result.wasSuccessful(), output.getvalue())
+    expect(result.wasSuccessful(), output.getvalue())
     namespace.note(f"{result.testsRun} tests")
     namespace.write("values.yaml", {**EVERYTHING, "serviceMonitor": {"enabled": False}, "prometheusRule": {}})
     namespace.sh("helm template paddock deploy/helm/paddock -f values.yaml | kubectl create --dry-run=server --validate=strict -f -")
@@ -171,7 +172,7 @@ class RenderingTest(unittest.TestCase):
         self.assertNotIn("sessionSecretFile", environment({"sessionSecret": None})["ZOO_CFG_EXTRA"])
 
     def test_lint_passes(self):
-        for values in ({}, EVERYTHING, yaml.safe_load(manual.block("Values"))):
+        for values in ({}, EVERYTHING, yaml.safe_load(chart_docs.block("Values"))):
             self.assertIn("0 chart(s) failed", helm("lint", "--strict", CHART, values=values))
 
     def test_plain_manifest_is_the_rendered_chart(self):

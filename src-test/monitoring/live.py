@@ -16,13 +16,15 @@ import sys
 import tempfile
 import time
 import urllib.parse
-import urllib.request
 from pathlib import Path
 
-DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
+sys.dont_write_bytecode = True
+sys.path.append(str(Path(__file__).resolve().parents[1] / "python"))
+from checks import HTTP, retry
+from manual import ROOT
+
+DEPLOY = ROOT / "deploy"
 HOST = "127.0.0.1"
-LIMIT_SECONDS = 180
-HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 # What Grafana would substitute for a user who has picked the ensemble "main".
 VARIABLES = {"job": "paddock", "namespace": ".*", "ensemble": "main", "instance": ".*", "__rate_interval": "1m"}
@@ -31,18 +33,6 @@ VARIABLES = {"job": "paddock", "namespace": ".*", "ensemble": "main", "instance"
 def free_ports(count):
     with contextlib.ExitStack() as stack:
         return [stack.enter_context(socket.create_server((HOST, 0))).getsockname()[1] for _ in range(count)]
-
-
-def eventually(claim):
-    """Repeats the claim until it raises nothing, and returns its result."""
-    deadline = time.monotonic() + LIMIT_SECONDS
-    while True:
-        try:
-            return claim()
-        except (AssertionError, OSError):
-            if time.monotonic() > deadline:
-                raise
-            time.sleep(0.5)
 
 
 def expect(actual, expected):
@@ -153,7 +143,7 @@ def check_dashboard(stack, dashboard, shell):
         print("create -s /n data\nget -w /zookeeper", file=shell.stdin, flush=True)
         expect([each for each in expressions if not any(map(math.isfinite, stack.values(each)))], [])
 
-    eventually(all_have_numbers)
+    retry(all_have_numbers)
     for expression in expressions:
         expect({series["metric"].get("paddock_ensemble") for series in stack.query(expression)}, {"main"})
     print(f"All {len(expressions)} dashboard queries return numbers, for the chosen ensemble only.")
@@ -188,7 +178,7 @@ def check(stack):
     processes, client_ports, metrics_ports = zip(*main)
     _, _, other_port = stack.start_server(4, [])
     for port in (*metrics_ports, other_port):
-        eventually(lambda: get(port, "/readyz"))
+        retry(lambda: get(port, "/readyz"))
     stack.start_prometheus(metrics_ports, other_port)
     shell = stack.spawn("shell", stack.home / "bin/zkCli.sh", "-server", f"{HOST}:{client_ports[0]}")
 
@@ -196,23 +186,23 @@ def check(stack):
     check_dashboard(stack, dashboard, shell)
     shell.stdin.close()
     quorum_panel = next(panel for panel in dashboard["panels"] if panel["title"] == "Quorum")["targets"][0]["expr"]
-    eventually(lambda: expect(stack.values(quorum_panel), [1]))
-    eventually(lambda: expect(stack.values('ALERTS{alertname="PaddockCertificateExpiresSoon"}'), [1, 1, 1]))
-    eventually(lambda: expect(stack.quorum_alerts(), []))
+    retry(lambda: expect(stack.values(quorum_panel), [1]))
+    retry(lambda: expect(stack.values('ALERTS{alertname="PaddockCertificateExpiresSoon"}'), [1, 1, 1]))
+    retry(lambda: expect(stack.quorum_alerts(), []))
 
     stop(processes[0])
-    eventually(lambda: expect(stack.values('ALERTS{alertname="PaddockVoterMissing"}'), [1]))
-    eventually(lambda: expect(stack.quorum_alerts(), []))
+    retry(lambda: expect(stack.values('ALERTS{alertname="PaddockVoterMissing"}'), [1]))
+    retry(lambda: expect(stack.quorum_alerts(), []))
     print("One server is stopped: a voter is missing, and the quorum alert is silent.")
 
     stop(processes[1])
-    eventually(lambda: expect(stack.quorum_alerts(), [("main", "firing")]))
+    retry(lambda: expect(stack.quorum_alerts(), [("main", "firing")]))
     expect(stack.values(quorum_panel), [0])
     print("Two servers are stopped: the quorum alert fires.")
 
     stop(processes[2])
     # Three evaluations, so that the quorum rule has seen the last server down too.
-    eventually(lambda: expect(stack.values('max_over_time(paddock:up{paddock_ensemble="main"}[6s])'), [0, 0, 0]))
+    retry(lambda: expect(stack.values('max_over_time(paddock:up{paddock_ensemble="main"}[6s])'), [0, 0, 0]))
     expect(stack.quorum_alerts(), [("main", "firing")])
     print("All three are stopped: the quorum alert still fires, and not for the other ensemble.")
 

@@ -6,8 +6,9 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
+from checks import expect
 from layout import DOMAIN
-from results import Result, expect
+from results import Result
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,7 @@
 """Stages incidents for an operator to explain. The client on the host `batch` causes them."""
 
+from checks import wait_until
 from production import Ensemble
-from results import wait_until
 
 ORDERS = "/app/orders"
 ORDER_COUNT = 60

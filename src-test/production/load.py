@@ -4,8 +4,8 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
+from checks import expect, wait_until
 from host import Host
-from results import expect, wait_until
 
 LOG = "/tmp/load.log"
 PID_FILE = "/tmp/load.pid"

@@ -14,8 +14,8 @@ from dataclasses import asdict
 from pathlib import Path
 
 import rootfs
+from checks import expect, wait_until
 from host import Host
-from results import expect, wait_until
 
 # Until a host mounts its own /proc, that file has the process ID that this machine sees.
 READ_PID = "read -r pid _ </proc/self/stat"

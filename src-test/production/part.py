@@ -5,9 +5,9 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from checks import expect
 from layout import Layout, Server
 from production import Ensemble
-from results import expect
 from runbook import Runbook
 
 TREE_BYTES_MAX = 4_000_000

@@ -21,11 +21,12 @@ import installation
 import manual
 import rootfs
 import security
+from checks import Failure, expect, wait_until
 from host import Host
 from layout import MAIN_SITE, Layout, Server
 from load import Load
 from network import Network
-from results import Failure, Result, expect, wait_until
+from results import Result
 
 T = TypeVar("T")
 DIRECTORIES = manual.ROOT / "target/production"

@@ -1,27 +1,11 @@
-"""The result of a command, and assertions."""
+"""The result of a command, and assertions about its output."""
 
 import json
 import re
-import time
-from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-
-class Failure(Exception):
-    """The product, the manual or the machine differs from what the caller expects."""
-
-
-def expect(condition: object, message: object) -> None:
-    if not condition:
-        raise Failure(str(message))
-
-
-def wait_until(condition: Callable[[], object], what: str, seconds: float = 180) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        expect(time.monotonic() < deadline, f"Waited {seconds} s in vain until {what}")
-        time.sleep(0.5)
+from checks import Failure, expect
 
 
 @dataclass(frozen=True)

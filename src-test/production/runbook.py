@@ -3,8 +3,9 @@
 import re
 
 import manual
+from checks import expect
 from host import Host
-from results import Result, expect
+from results import Result
 
 
 class Runbook:

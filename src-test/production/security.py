@@ -3,9 +3,9 @@
 import re
 
 import manual
+from checks import expect, wait_until
 from host import Host
 from layout import DOMAIN
-from results import expect, wait_until
 
 TLS = "security/tls.md"
 AUTHENTICATION = "security/authentication.md"

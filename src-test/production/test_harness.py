@@ -8,9 +8,10 @@ import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+sys.path.append(str(Path(__file__).resolve().parents[1] / "python"))
+from checks import Failure, wait_until
 from load import Event, Report
 from network import Network
-from results import Failure, wait_until
 
 
 class NetworkTest(unittest.TestCase):
@@ -50,7 +51,8 @@ class NetworkTest(unittest.TestCase):
 
     def test_a_network_ends_with_its_killed_owner(self) -> None:
         owner = "from network import *; import sys; Network.create(Path(sys.argv[1]), 10, False).add_host('h', 'a', 'root'); os.kill(os.getpid(), 9)"
-        self.assertEqual(subprocess.call([sys.executable, "-Bc", owner, self.directory / "one"], cwd=Path(__file__).parent), -9)
+        environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
+        self.assertEqual(subprocess.call([sys.executable, "-Bc", owner, self.directory / "one"], env=environment), -9)
         wait_until(lambda: not (self.directory / "one").exists(), "the network has ended")
 
     def test_an_existing_directory_is_refused(self) -> None:

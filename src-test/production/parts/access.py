@@ -9,11 +9,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import manual
+from checks import expect, wait_until
 from host import Host
 from layout import CLIENTS, ClientHost, Layout
 from parts import securing
 from production import Ensemble
-from results import Result, expect, wait_until
+from results import Result
 
 PROGRAMS = manual.ROOT / "src-test/production/applications"
 ZOOKEEPER = manual.ROOT / "src-test/support/target/apache-3.9.5"

@@ -4,8 +4,8 @@ import time
 
 import manual
 from parts.health import HEALTHY
+from checks import expect, wait_until
 from production import Ensemble, in_parallel
-from results import expect, wait_until
 from runbook import Runbook
 
 PAGE = "operations/backup.md"

@@ -1,8 +1,8 @@
 """A corrupt log on zk3. The server first has no way to the others, so that the steps for a repair by hand apply too."""
 
 from parts.health import HEALTHY
+from checks import wait_until
 from production import Ensemble
-from results import wait_until
 from runbook import Runbook
 
 DATA = "/var/lib/paddock/version-2"

@@ -3,9 +3,9 @@
 import re
 
 import manual
+from checks import expect
 from part import Part
 from production import Ensemble
-from results import expect
 from runbook import Runbook
 
 

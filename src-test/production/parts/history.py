@@ -1,8 +1,8 @@
 """The operator asks zk1 about changes that came through other servers."""
 
 import incidents
+from checks import expect
 from production import Ensemble
-from results import expect
 from runbook import Runbook
 
 

@@ -1,8 +1,8 @@
 """Planned work, during which no request may fail."""
 
 import manual
+from checks import expect, wait_until
 from production import Ensemble
-from results import expect, wait_until
 from runbook import Runbook
 from security import TLS, QuorumTls
 

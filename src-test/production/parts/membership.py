@@ -2,8 +2,8 @@
 
 import manual
 from parts.health import HEALTHY
+from checks import expect, wait_until
 from production import Ensemble
-from results import expect, wait_until
 
 PAGE = "operations/membership.md"
 WITHOUT_TERMINAL = {"--user super": "--auth-file conf/super.auth"}

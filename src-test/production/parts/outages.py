@@ -2,8 +2,8 @@
 
 from parts.health import HEALTHY
 from parts.performance import check_process_and_network
+from checks import expect, wait_until
 from production import Ensemble, in_parallel
-from results import expect, wait_until
 from runbook import Runbook
 
 TIMED_OUT = 124

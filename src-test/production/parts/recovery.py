@@ -4,8 +4,8 @@ import time
 
 from parts import outages
 from parts.health import HEALTHY
+from checks import expect
 from production import Ensemble
-from results import expect
 from runbook import Runbook
 
 

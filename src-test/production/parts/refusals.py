@@ -1,7 +1,7 @@
 """The operators' commands reveal and change nothing for an anonymous or an ordinary client."""
 
+from checks import expect
 from production import Ensemble
-from results import expect
 
 
 def only_the_super_user_is_admitted(ensemble: Ensemble) -> None:

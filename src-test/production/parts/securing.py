@@ -4,9 +4,9 @@ import re
 
 import load
 import manual
+from checks import expect, wait_until
 from layout import CLIENTS, Layout
 from production import Ensemble
-from results import expect, wait_until
 from security import MutualTls
 
 PAGE = "security/secure-ensemble.md"

@@ -4,11 +4,11 @@ import time
 from dataclasses import replace
 
 import manual
+from checks import expect, wait_until
 from layout import ClientHost, Layout, Server
 from load import Load
 from part import Part
 from production import Ensemble, in_parallel
-from results import expect, wait_until
 
 PAGE = "operations/two-sites.md"
 FIRST = ("zk1", "zk2", "zk3")

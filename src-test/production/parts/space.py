@@ -3,8 +3,8 @@
 from manual import SECURED_SHELL
 from part import TREE_BYTES_MAX
 from parts.health import HEALTHY
+from checks import wait_until
 from production import Ensemble
-from results import wait_until
 from runbook import Runbook
 
 VALUE_BYTES = 50_000

@@ -1,10 +1,10 @@
-"""Reads commands and settings from the manual, so that the ensemble cannot drift from its pages."""
+"""Reads commands and settings from the manual, so that the suites cannot drift from its pages."""
 
 import re
 import textwrap
 from pathlib import Path
 
-from results import Failure, expect
+from checks import Failure, expect
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
@@ -21,12 +21,25 @@ def blocks(markdown: str) -> list[str]:
     return [textwrap.dedent(body) for body in re.findall(r"^ *```\w*\n(.*?)^ *```$", markdown, re.MULTILINE | re.DOTALL)]
 
 
+def blocks_by_heading(*pages: str) -> dict[tuple[str, int], str]:
+    """Returns each unindented code block by its heading and its number below that heading."""
+    found = {}
+    for page in pages:
+        for match in re.finditer(r"^#+ ([^\n]+)|^```\w*\n(.*?)^```", text(page), re.MULTILINE | re.DOTALL):
+            if match[1]:
+                heading, number = match[1], 0
+            else:
+                found[heading, number] = match[2]
+                number += 1
+    return found
+
+
 def block(page: str, containing: str) -> str:
     """Returns the first code block with the given text."""
     for each in blocks(text(page)):
         if containing in each:
             return each
-    raise Failure(f"docs/{page} has no code block with '{containing}'. Change src-test/production to match the page.")
+    raise Failure(f"docs/{page} has no code block with '{containing}'. Change the test to match the page.")
 
 
 def line(page: str, containing: str) -> str:
