@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The client side of one session. Speaks the client protocol over one {@link SimSocket} at a time, and checks every frame that
@@ -97,6 +98,9 @@ final class ClientSession implements SimSocket.Client {
     private ReadOnlyChecker readOnly;
     /** The newest transaction of the server when the client connected. */
     private long serverZxid;
+
+    /** Whether a log has a marker of this session that was proposed after the client connected. */
+    private Predicate<GhostNode> hasNewMarker;
 
     private Write lastWrite;
     /** The {@link #requests} of the earlier connections, until the first response on this connection; otherwise 0. */
@@ -227,6 +231,7 @@ final class ClientSession implements SimSocket.Client {
         socket = new SimSocket(world, luck.fork(), peer, this);
         caller = new Caller(identities);
         scope.onConnecting(peer);
+        hasNewMarker = history.hasMarkerFromNowOn(id);
         serverZxid = ReadOnlyChecker.newestZxidOf(peer);
         peer.process().clientPort().accept(socket, loop, identities);
         WireOutput out = new WireOutput();
@@ -315,6 +320,9 @@ final class ClientSession implements SimSocket.Client {
         if (body.op().kind() == OpCode.Kind.WRITE) {
             write = history.onSent(
                     id, xid, requests, lastWrite, body, caller, socket.peer().space());
+            if (socket.wasOpenedEarly()) {
+                write.followsOnly(hasNewMarker);
+            }
             lastWrite = write;
             scope.onSent(body);
         }

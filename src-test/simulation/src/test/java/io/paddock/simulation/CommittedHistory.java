@@ -7,6 +7,7 @@ import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.WatchEventType;
+import io.paddock.server.replica.connection.SessionMarker;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Every version of every znode, and the watch events of every committed transaction. Built from the transactions alone, without
@@ -56,8 +58,10 @@ final class CommittedHistory {
         private LoggedTxn committed;
         /** Refusals with this write's xid that may also belong to an older connection. */
         private final List<LoggedTxn> ambiguous = new ArrayList<>();
-        /** An older connection of the session has sent a write with the same xid, which the leader must refuse. */
-        private boolean reusesXid;
+        /** The write of an older connection with the same xid, which the leader must refuse after this connection's marker; or null. */
+        private Write sameXid;
+
+        private Predicate<GhostNode> mayFollow = log -> true;
 
         private final ClientRequest body;
         private final Caller caller;
@@ -83,6 +87,11 @@ final class CommittedHistory {
             this.body = body;
             this.caller = caller;
             this.serverHasRefused = serverHasRefused;
+        }
+
+        /** The connection's marker may still be lost. In a log without it, a transaction with this xid is of an older connection. */
+        void followsOnly(Predicate<GhostNode> hasMarker) {
+            mayFollow = hasMarker;
         }
 
         private boolean mayBeRefusedWithoutTxn() {
@@ -152,6 +161,8 @@ final class CommittedHistory {
     private final Set<Long> proposedEnds = new HashSet<>();
     private final Map<Long, Long> sessionEnds = new HashMap<>();
     private final Map<Long, Broken> forbidden = new HashMap<>();
+    /** By session: the zxids of its markers, in the order of their proposal. */
+    private final Map<Long, List<Long>> markers = new HashMap<>();
     /** The latest write with each xid. */
     private final Map<RequestId, Write> writes = new HashMap<>();
     /** The write that had the transaction's xid when the transaction was proposed, or null. A later connection may use that xid again. */
@@ -192,11 +203,14 @@ final class CommittedHistory {
     }
 
     /** A server logs the transaction. Returns its header with the number of its request in place of the xid, because xids may restart. */
-    TxnHeader onProposed(LoggedTxn txn, boolean byLeader) {
+    TxnHeader onProposed(LoggedTxn txn, GhostNode log, boolean byLeader) {
         TxnHeader header = txn.header();
         proposed.put(txn.zxid(), txn);
         if (byLeader || !writesByZxid.containsKey(txn.zxid())) {
-            writesByZxid.put(txn.zxid(), writes.get(new RequestId(header.sessionId(), header.cxid())));
+            writesByZxid.put(txn.zxid(), writeOf(header, log));
+            if (SessionMarker.isMarker(txn)) {
+                markersOf(header.sessionId()).add(txn.zxid());
+            }
         }
         Write write = writesByZxid.get(txn.zxid());
         boolean unordered = acceptsEndedSessions && proposedEnds.contains(header.sessionId());
@@ -211,6 +225,25 @@ final class CommittedHistory {
                         header.zxid(),
                         header.timeMs(),
                         header.type());
+    }
+
+    private Write writeOf(TxnHeader header, GhostNode log) {
+        Write write = writes.get(new RequestId(header.sessionId(), header.cxid()));
+        while (write != null && write.sameXid != null && !write.mayFollow.test(log)) {
+            write = write.sameXid;
+        }
+        return write;
+    }
+
+    private List<Long> markersOf(long sessionId) {
+        return markers.computeIfAbsent(sessionId, id -> new ArrayList<>());
+    }
+
+    /** Returns a test of whether a log has a marker of the session that is not proposed yet. */
+    Predicate<GhostNode> hasMarkerFromNowOn(long sessionId) {
+        List<Long> all = markersOf(sessionId);
+        int earlier = all.size();
+        return log -> all.stream().skip(earlier).map(witness::node).anyMatch(marker -> marker.isPrefixOf(log));
     }
 
     /** The transaction that the write's response at that zxid must agree with; null if there is none. */
@@ -236,7 +269,7 @@ final class CommittedHistory {
             ServerSpace server) {
         long refusals = server.refusals();
         Write write = new Write(previous, xid, number, body, caller, () -> server.refusals() > refusals);
-        write.reusesXid = writes.put(new RequestId(sessionId, xid), write) != null;
+        write.sameXid = writes.put(new RequestId(sessionId, xid), write);
         return write;
     }
 
@@ -291,9 +324,9 @@ final class CommittedHistory {
 
     private void checkOrder(LoggedTxn txn, Write write) {
         TxnHeader header = txn.header();
-        if (write == null || (write.reusesXid && errorOf(txn.txn()) == ErrorCode.SESSION_MOVED.code())) {
+        if (write == null || (write.sameXid != null && errorOf(txn.txn()) == ErrorCode.SESSION_MOVED.code())) {
             return;
-        } else if (write.reusesXid && errorOf(txn.txn()) == ErrorCode.SESSION_EXPIRED.code()) {
+        } else if (write.sameXid != null && errorOf(txn.txn()) == ErrorCode.SESSION_EXPIRED.code()) {
             write.ambiguous.add(txn);
             return;
         }

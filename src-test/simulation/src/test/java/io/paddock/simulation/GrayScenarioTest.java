@@ -492,6 +492,9 @@ class GrayScenarioTest {
             ClientSession client = clients.connect(2, 10_000);
             client.abandon();
             stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(4_000));
+            clients.reconnect(client, 3); // Only the first attempt is answered before the commit.
+            stage.pass(3_000);
+            client.abandon();
             client.connect(stage.peer(1), 0);
             stage.pass(3_333);
             client.abandon();
@@ -512,8 +515,11 @@ class GrayScenarioTest {
         ClientSession newer = clients.twinOf(older, 30_000);
         clients.hangDisks(1_000, 1, 2, 3);
         older.connect(stage.peer(1), 0);
-        stage.pass(500);
-        clients.reconnect(newer, 2);
+        stage.pass(20);
+        newer.connect(stage.peer(2), 0);
+        stage.pass(800);
+        assertThat(older.isEstablished()).isFalse();
+        stage.await("the newer connection has the session", newer::isEstablished);
         stage.pass(100);
         assertThat(older.isEstablished()).isFalse();
     }

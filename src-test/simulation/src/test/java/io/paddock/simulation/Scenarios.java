@@ -34,6 +34,7 @@ final class Scenarios {
             SessionTrustScenarioTest.class,
             DiskStallScenarioTest.class,
             FencingScenarioTest.class,
+            SlowReconnectScenarioTest.class,
             WaitingScenarioTest.class,
             HighLatencyScenarioTest.class,
             MembersScenarioTest.class,

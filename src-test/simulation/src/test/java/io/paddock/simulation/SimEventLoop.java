@@ -430,6 +430,8 @@ final class SimEventLoop {
                 byte[] frame = in.buffer();
                 if (connectAnswered) {
                     count(ReplyHeader.read(new WireInput(frame)), frame.length);
+                } else if (connection.requests().awaitsMarker()) {
+                    socket.onOpenedEarly();
                 }
                 connectAnswered = true;
                 socket.send(frame);

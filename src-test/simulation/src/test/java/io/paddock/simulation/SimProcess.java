@@ -585,7 +585,7 @@ final class SimProcess implements PeerWorld {
             expires(header.sessionId());
             world.workload().requireNotHeld(header.sessionId(), header.zxid(), peer);
         }
-        world.witness().carriesOut(world.workload().committed().onProposed(proposal.txn(), leads()));
+        world.witness().carriesOut(world.workload().committed().onProposed(proposal.txn(), ghosts.logged(), leads()));
         if (leads() && clientPort != null) {
             SpaceChecker.Limits limits = limitsOfNextProposal();
             world.workload().committed().space().onProposed(header.zxid(), limits);

@@ -43,6 +43,7 @@ final class SimSocket {
     private final ArrayDeque<byte[]> input = new ArrayDeque<>();
     private boolean clientClosed;
     private boolean inputEnded;
+    private boolean openedEarly;
 
     private final ArrayDeque<byte[]> output = new ArrayDeque<>();
     private long outputBytes;
@@ -177,6 +178,15 @@ final class SimSocket {
         if (!clientClosed) {
             client.onTaken(this);
         }
+    }
+
+    /** The server sends the connect response before it has applied the connection's marker. */
+    void onOpenedEarly() {
+        openedEarly = true;
+    }
+
+    boolean wasOpenedEarly() {
+        return openedEarly;
     }
 
     void send(byte[] frame) {

@@ -103,6 +103,12 @@ final class ConnectionHold {
                 .removeIf(each -> each.isRevoked()
                         && !timeoutsMs.containsKey(each.sessionId())
                         && !locals.contains(each.sessionId()));
+        for (Attachment attachment : attachments.all()) {
+            // The next leader may lack the marker, and then nothing fences the older connections.
+            if (attachment.awaitsMarker()) {
+                attachments.close(attachment, CloseReason.UNKNOWN_OUTCOME);
+            }
+        }
         prepareForNewLeader(timeoutsMs);
     }
 

@@ -180,6 +180,7 @@ final class Handshakes {
             services.meter().sessionCreated();
         } else {
             connection.requests().markResumed();
+            connection.requests().setAwaitsMarker(session.awaitsMarker());
         }
         if (bySession.put(id, connection) == null) {
             wakeFilter.addSession(id);

@@ -496,6 +496,11 @@ public final class SessionShard {
     private final class StreamListener implements StreamCursor.Listener {
         @Override
         public void onSessionOpened(SessionOpened session) {
+            Connection early = handshakes.connectionOf(session.sessionId());
+            if (early != null && early.id().equals(session.connection()) && session.timeoutMs() > 0) {
+                early.requests().setAwaitsMarker(session.awaitsMarker());
+                ready.add(early);
+            }
             Connection opened = handshakes.onDecision(session, cursor.batchZxid(), cursor.batchOffersTracking());
             if (opened != null) {
                 decodeHeldFrames(opened);

@@ -50,7 +50,12 @@ public final class Attachment {
         lastMarker = zxid;
     }
 
-    /** Whether a marker of a newer connection was applied. A connection's own marker is applied before its token is known. */
+    /** Whether the connection's own marker is not applied yet. A write of an older connection may then still take effect. */
+    public boolean awaitsMarker() {
+        return lastMarker < token;
+    }
+
+    /** Whether a marker of a newer connection was applied. A connection's own marker may be applied before its token is known. */
     public boolean isFenced() {
         return isFencedBy(lastMarker);
     }

@@ -4,7 +4,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 
 /**
- * A client's request to resume its session after a reconnect. The server responds once its tree shows all earlier
+ * A client's request to resume its session after a reconnect. The server serves it once its tree shows all earlier
  * writes of that session. So if a write's response was lost with the old connection, either the first read shows the
  * write, or the write never takes effect. Lock recipes depend on this when they check whether they have already created
  * their znode.
@@ -28,7 +28,7 @@ public record Resumption(Attachment attachment) implements WriteRequest.Origin {
     /** The session may have ended while its client waited. */
     public SessionOpened outcome(Tree tree) {
         return tree.sessions().containsKey(sessionId())
-                ? new SessionOpened(attachment.connection(), sessionId(), timeoutMs())
+                ? new SessionOpened(attachment.connection(), sessionId(), timeoutMs(), attachment.awaitsMarker())
                 : refusal();
     }
 }

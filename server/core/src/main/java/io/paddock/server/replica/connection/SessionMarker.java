@@ -5,7 +5,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 
 /**
- * The transaction that a leader commits before a session continues on a new connection. It is an error transaction, so it changes no data, and
+ * The transaction that a leader commits before a session is served on a new connection. It is an error transaction, so it changes no data, and
  * every ZooKeeper version can log and apply it.
  *
  * <p>The zxid of a marker is the <em>fencing token</em> of the new connection. Each write carries the token of its connection to the leader,

@@ -2,45 +2,47 @@ package io.paddock.server.replica.leader;
 
 import io.paddock.server.zab.Leading;
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * The reconnects that wait for the commit of their session markers (G5).
+ * The reconnects that wait for their fencing tokens (G5).
  *
- * <p>On a slow disk, a client can give up before that commit, and try another server. A new marker for each attempt would take as long again. So the newer
- * connection takes over the marker, and the older one gets a token that this marker fences. No connection has had that marker as its token yet.
+ * <p>A reconnect is answered when its marker is committed. On a slow disk, its client would give up before that. So a server that waits for the marker
+ * by itself gets an <em>early</em> answer, as soon as a quorum has confirmed this leader.
+ *
+ * <p>A client can still give up and try another server. A new marker for each attempt would take as long again. So further attempts get no early
+ * answer, and share a marker: the newer connection takes it over, and the older one gets a token that this marker fences. That is safe only while no
+ * connection has that marker as its token.
  *
  * <p>Owned by the replica thread.
  */
 final class Reconnects {
     private static final class Reconnect {
-        private final long sessionId;
         private final long markerZxid;
-        /** A quorum must have followed this leader after that time. The commit of a connection's own marker already shows that (G4). */
-        private final long confirmAfterMs;
-
+        private final long askedMs;
         private final LongConsumer answer;
         private long token;
+        private boolean early;
+        private boolean tookOver;
+        private boolean answered;
 
-        Reconnect(long sessionId, long markerZxid, long confirmAfterMs, LongConsumer answer) {
-            this.sessionId = sessionId;
+        Reconnect(long markerZxid, long askedMs, LongConsumer answer) {
             this.markerZxid = markerZxid;
-            this.confirmAfterMs = confirmAfterMs;
+            this.askedMs = askedMs;
             this.answer = answer;
             this.token = markerZxid;
         }
     }
 
-    private static final long NO_CONFIRMATION = Long.MIN_VALUE;
-
     private final Leading leading;
     private final Sequencer sequencer;
-    /** Oldest first, because a learner matches the answers to its questions by their order. */
-    private final ArrayDeque<Reconnect> waiting = new ArrayDeque<>();
-    /** By session: the waiting reconnect whose marker is the session's last proposal. */
-    private final Map<Long, Reconnect> transferable = new HashMap<>();
+    /** By link, oldest first, because a learner matches the answers to its questions by their order. */
+    private final Map<Long, ArrayDeque<Reconnect>> waiting = new LinkedHashMap<>();
+    /** By session, in the order of the markers: the newest reconnect, while its marker is uncommitted and is the session's last proposal. */
+    private final Map<Long, Reconnect> uncommitted = new LinkedHashMap<>();
 
     Reconnects(Leading leading, Sequencer sequencer) {
         this.leading = leading;
@@ -48,43 +50,69 @@ final class Reconnects {
     }
 
     /** Fences the older connections of an open session. The answer gets the new connection's token. */
-    void fence(long sessionId, long nowMs, LongConsumer answer) {
-        Reconnect older = transferable.get(sessionId);
+    void fence(long link, long sessionId, boolean mayAnswerEarly, long nowMs, LongConsumer answer) {
+        forgetCommitted();
+        Reconnect older = uncommitted.get(sessionId);
         Reconnect newer;
-        // A server fences a connection only by a marker that it applies after that connection has asked.
-        if (older == null || older.markerZxid <= leading.committedAnywhere()) {
-            newer = new Reconnect(sessionId, sequencer.mark(sessionId), NO_CONFIRMATION, answer);
+        if (older == null || older.answered) {
+            uncommitted.remove(sessionId);
+            newer = new Reconnect(sequencer.mark(sessionId), nowMs, answer);
+            newer.early = mayAnswerEarly && older == null;
         } else {
             older.token = older.markerZxid - 1;
-            newer = new Reconnect(sessionId, older.markerZxid, nowMs, answer);
+            older.early = false;
+            newer = new Reconnect(older.markerZxid, nowMs, answer);
+            newer.tookOver = true;
         }
-        transferable.put(sessionId, newer);
-        waiting.add(newer);
+        uncommitted.put(sessionId, newer);
+        enqueue(link, newer);
     }
 
     /** Runs an answer that needs no marker, in its order. */
-    void answerInOrder(Runnable answer) {
-        waiting.add(new Reconnect(0, 0, NO_CONFIRMATION, token -> answer.run()));
+    void answerInOrder(long link, Runnable answer) {
+        enqueue(link, new Reconnect(0, 0, token -> answer.run()));
         answerDue();
+    }
+
+    private void enqueue(long link, Reconnect reconnect) {
+        waiting.computeIfAbsent(link, key -> new ArrayDeque<>()).add(reconnect);
     }
 
     /** A write of the session is about to be proposed. A later connection must wait for its commit, so it needs a marker of its own. */
     void onWrite(long sessionId) {
-        if (!transferable.isEmpty()) {
-            transferable.remove(sessionId);
+        if (!uncommitted.isEmpty()) {
+            uncommitted.remove(sessionId);
         }
     }
 
     void answerDue() {
-        while (!waiting.isEmpty() && isDue(waiting.peek())) {
-            Reconnect due = waiting.remove();
-            transferable.remove(due.sessionId, due);
-            due.answer.accept(due.token);
+        if (waiting.isEmpty() && uncommitted.isEmpty()) {
+            return;
+        }
+        forgetCommitted();
+        for (ArrayDeque<Reconnect> ofLink : waiting.values()) {
+            while (!ofLink.isEmpty() && isDue(ofLink.peek())) {
+                Reconnect due = ofLink.remove();
+                due.answered = true;
+                due.answer.accept(due.token);
+            }
+        }
+        waiting.values().removeIf(ArrayDeque::isEmpty);
+    }
+
+    /** A server notices only the markers that it applies after a connection has asked. So a committed marker cannot be taken over. */
+    private void forgetCommitted() {
+        Iterator<Reconnect> oldest = uncommitted.values().iterator();
+        while (oldest.hasNext() && oldest.next().markerZxid <= leading.committedAnywhere()) {
+            oldest.remove();
         }
     }
 
+    /** A quorum must have followed this leader after the client asked (G4). The commit of the connection's own marker shows that too. */
     private boolean isDue(Reconnect reconnect) {
+        boolean confirmed = leading.confirmation().beforeMs() >= reconnect.askedMs;
         return reconnect.markerZxid <= leading.committed()
-                && leading.confirmation().beforeMs() >= reconnect.confirmAfterMs;
+                ? confirmed || !reconnect.tookOver
+                : confirmed && reconnect.early;
     }
 }

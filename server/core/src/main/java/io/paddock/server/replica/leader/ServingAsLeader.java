@@ -129,10 +129,15 @@ public final class ServingAsLeader implements Serving {
             leading.onSessionRefused(id);
             attachments.refuse(resumption, committedSessions.containsKey(id));
         } else if (usesMarkers()) {
-            reconnects.fence(id, time.memberMs(), token -> attachments.grant(resumption, token));
+            fence(SyncRounds.HERE, id, true, token -> attachments.grant(resumption, token));
         } else {
             leading.onSessionSync(id, SyncRounds.HERE, resumption, effects);
         }
+    }
+
+    private void fence(long link, long id, boolean acceptsEarlyAnswer, LongConsumer answer) {
+        // A server refuses a session that is not in its tree, such as a local session whose upgrade is uncommitted.
+        reconnects.fence(link, id, acceptsEarlyAnswer && committedSessions.containsKey(id), time.memberMs(), answer);
     }
 
     @Override
@@ -234,9 +239,9 @@ public final class ServingAsLeader implements Serving {
             byte[] answer = new Revalidation.Answer(question.sessionId(), valid).toBytes();
             LongConsumer respond = zxid -> effects.send(link, QuorumPacket.of(PacketType.REVALIDATE, zxid, answer));
             if (valid && usesMarkers()) {
-                reconnects.fence(question.sessionId(), time.memberMs(), respond);
+                fence(link, question.sessionId(), packet.zxid() == Revalidation.ACCEPTS_EARLY_ANSWER, respond);
             } else {
-                reconnects.answerInOrder(() -> respond.accept(packet.zxid()));
+                reconnects.answerInOrder(link, () -> respond.accept(SessionMarker.NO_TOKEN));
             }
         };
     }

@@ -79,7 +79,7 @@ public final class Attachments {
         return new Resumption(attachment);
     }
 
-    /** Everything that the session's earlier connections can have written is committed here. */
+    /** Everything that the session's earlier connections can have written is committed here, or precedes the marker that the token names. */
     public void grant(Resumption resumption, long token) {
         Attachment attachment = resumption.attachment();
         if (!resuming.remove(attachment)) {
@@ -90,7 +90,7 @@ public final class Attachments {
         if (attachment.isRevoked()) {
             turnAway(attachment);
         } else {
-            stream.synced(resumption);
+            stream.resumed(resumption);
         }
     }
 
@@ -131,6 +131,9 @@ public final class Attachments {
         if (attachment != null) {
             attachment.onMarker(zxid);
             closeIfFenced(attachment);
+            if (zxid == attachment.token() && !attachment.isRevoked()) {
+                stream.resumed(new Resumption(attachment));
+            }
         }
     }
 

@@ -78,6 +78,8 @@ public final class PendingRequest implements WriteRequest.Origin {
      */
     public boolean mayBeOfAnotherConnection(Txn txn, long lastMarker) {
         return (attachment != null && attachment.isFencedBy(lastMarker))
+                // The connection's marker was lost with its leader, and so was this write.
+                || (fenced && attachment.awaitsMarker() && lastMarker < attachment.token())
                 || (!fenced && !TxnShape.fits(request.body(), txn));
     }
 
@@ -137,6 +139,7 @@ public final class PendingRequest implements WriteRequest.Origin {
         return header.sessionId() == request.sessionId()
                 && header.cxid() == request.cxid()
                 && mayBecome(header.type())
+                && !(fenced && txn.zxid() < attachment.token())
                 // Before a later marker, such an error is for an older connection that used the same xid.
                 && !(fenced && !attachment.isRevoked() && SessionMarker.isSessionMoved(txn));
     }

@@ -79,10 +79,10 @@ final class RequestForwarder {
         return keeperMulti ? ForwardedRequest.KEEPER_MULTI : request.type().code();
     }
 
-    QuorumPacket resume(Resumption resumption) {
+    QuorumPacket resume(Resumption resumption, boolean usesMarkers) {
         resumes.add(resumption);
         byte[] question = new Revalidation.Question(resumption.sessionId(), resumption.timeoutMs()).toBytes();
-        return QuorumPacket.of(PacketType.REVALIDATE, -1, question);
+        return QuorumPacket.of(PacketType.REVALIDATE, usesMarkers ? Revalidation.ACCEPTS_EARLY_ANSWER : -1, question);
     }
 
     QuorumPacket sync(WriteRequest request, boolean ofSessionOnly) {

@@ -81,7 +81,7 @@ public final class ServingAsLearner implements Serving {
         long id = resumption.sessionId();
         owners.put(id, resumption.attachment().connection());
         heard.resumed(id, resumption.timeoutMs(), sessions.get(id));
-        send(forwarded.resume(resumption));
+        send(forwarded.resume(resumption, usesMarkers));
         if (!usesMarkers) {
             // Such a leader answers at once. The sync waits for the session's earlier writes.
             sync(new WriteRequest(resumption, id, 0, OpCode.SYNC, new Sync(Path.ROOT), List.of()));
@@ -225,8 +225,7 @@ public final class ServingAsLearner implements Serving {
         } else if (origin instanceof Resumption resumption && !answer.valid()) {
             attachments.refuse(resumption, sessions.containsKey(answer.sessionId()));
         } else if (origin instanceof Resumption resumption && usesMarkers) {
-            attachments.grant(
-                    resumption, packet.zxid()); // The answer follows the commit of the marker, and names its zxid.
+            attachments.grant(resumption, packet.zxid()); // The zxid of the marker.
         }
     }
 }

@@ -10,7 +10,9 @@ import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.txn.WriteResults;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -30,6 +32,8 @@ public final class AppliedStream {
     private final ArrayList<Revocation> revoked = new ArrayList<>();
     /** Answered when what was committed before them is applied. */
     private final ArrayList<WriteRequest.Origin> synced = new ArrayList<>();
+    /** A set, because a connection usually gets its token and its marker in the same step. */
+    private final Set<Resumption> resumed = new LinkedHashSet<>();
 
     private final RecentChanges recent;
     private Applied tail;
@@ -78,20 +82,29 @@ public final class AppliedStream {
         synced.add(origin);
     }
 
+    public void resumed(Resumption resumption) {
+        resumed.add(resumption);
+    }
+
     /** Whether somebody is to be told of what was collected. */
     public boolean hasAnswers() {
-        return !opened.isEmpty() || !answers.isEmpty() || !synced.isEmpty() || !closed.isEmpty() || !revoked.isEmpty();
+        return !opened.isEmpty()
+                || !answers.isEmpty()
+                || !synced.isEmpty()
+                || !resumed.isEmpty()
+                || !closed.isEmpty()
+                || !revoked.isEmpty();
     }
 
     /** Links what was collected, and was done to that tree. */
     public Applied end(Tree tree, boolean offersTracking) {
         long lastZxid = tree.lastZxid();
         for (WriteRequest.Origin origin : synced) {
-            if (origin instanceof Resumption resumption) {
-                opened.add(resumption.outcome(tree));
-            } else {
-                answers.add(new Answer(origin, lastZxid, SYNCED));
-            }
+            answers.add(new Answer(origin, lastZxid, SYNCED));
+        }
+        if (!resumed.isEmpty()) {
+            resumed.forEach(resumption -> opened.add(resumption.outcome(tree)));
+            resumed.clear();
         }
         Applied step = new Applied(
                 lastZxid,

@@ -63,6 +63,7 @@ public final class RequestQueue {
     Subject subject;
 
     private boolean resumed;
+    private boolean awaitsMarker;
     private long seenZxid;
 
     RequestQueue(Credit credit) {
@@ -76,6 +77,15 @@ public final class RequestQueue {
 
     public void markResumed() {
         resumed = true;
+    }
+
+    /** Returns true while the tree may lack a write of the session's older connections (G5). */
+    public boolean awaitsMarker() {
+        return awaitsMarker;
+    }
+
+    public void setAwaitsMarker(boolean value) {
+        awaitsMarker = value;
     }
 
     // Arriving.

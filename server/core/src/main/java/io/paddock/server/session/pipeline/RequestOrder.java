@@ -33,6 +33,8 @@ import java.util.function.Consumer;
  *       cursor delivers events before the response of their write.
  *   <li>A long read is served from an image right after the lock hold, before the cursor moves again. So it keeps its place, and its watches miss no
  *       change.
+ *   <li>A read sees the writes of the session's older connections: it waits for its connection's marker. A write or a sync need not wait, because the
+ *       leader orders it after that marker.
  * </ol>
  *
  * <p>If a request cannot get its response, the connection is closed, because no later request may get one. Owned by the event loop.
@@ -203,6 +205,9 @@ public final class RequestOrder {
 
     private boolean tryNext(RequestQueue queue, boolean holdsLock) {
         Request due = queue.due();
+        if (due != null && queue.awaitsMarker() && !mayPrecedeMarker(due)) {
+            return false;
+        }
         if (due != null && due.isWrite() && eagerAcls != null) {
             // Only with no write before it: the tree does not show the writes in flight.
             ErrorCode refusal = eagerAcls.refusal(due.body(), due.identities());
@@ -237,6 +242,11 @@ public final class RequestOrder {
             flow.onHold(Hold.EARLIER_REQUEST);
         }
         return false;
+    }
+
+    /** The response to an authentication step shows nothing of the tree. */
+    private boolean mayPrecedeMarker(Request due) {
+        return due.type() == OpCode.AUTH || due.type() == OpCode.SASL || !needsTree(due.connection());
     }
 
     private boolean tryCheckClose(Request request, boolean holdsLock) {

@@ -6,6 +6,9 @@ import io.paddock.common.wire.WireOutput;
 /** REVALIDATE: the question is sessionId int64, timeoutMs int32; the answer sessionId int64, valid boolean. */
 public final class Revalidation {
 
+    /** In the zxid of a question: the learner waits for the session marker by itself, so the answer may precede that commit. */
+    public static final long ACCEPTS_EARLY_ANSWER = -2;
+
     private Revalidation() {}
 
     /** Does this session still live? */
