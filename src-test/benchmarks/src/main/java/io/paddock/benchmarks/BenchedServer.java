@@ -174,6 +174,7 @@ public final class BenchedServer implements AutoCloseable {
         Path logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
         List<String> jvm = new ArrayList<>();
         jvm.add("-Xmx" + options.heap());
+        jvm.add("-XX:-UseDynamicNumberOfCompilerThreads"); // CompilerTime cannot count a thread that has exited.
         jvm.addAll(options.jvm());
         if (contender == Contender.OTHER) {
             jvm.addAll(options.otherJvm());

@@ -98,6 +98,7 @@ final class Traffic implements Workload {
             readings.add(contender, "operations/s", result.perSecond(), aims.operations);
             readings.add(contender, "server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations(), aims.cpu);
             readings.add(contender, "of it compilers, %", 100 * Math.max(0, cost.compilerShare()), null);
+            readings.add(contender, "compilers, CPU ms", cost.compilerNanos() / 1e6, null);
             readings.add(contender, "median latency, us", result.latencyMicros(50), aims.latency);
             readings.add(contender, "p99 latency, us", result.latencyMicros(99), null);
             readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);

@@ -120,7 +120,7 @@ final class Workloads {
                 new Traffic(apart, "three-beside-lister", BackgroundClients.besideLister(loneWriter), NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
-                new FirstSeconds(leader.withoutFloors()),
+                new FirstMinute("three-first-minute", true, Loads.closedLoop(Requests::setData, 48, 8)),
                 new FollowerRejoin(),
                 new QuietEnsemble());
     }
@@ -229,6 +229,7 @@ final class Workloads {
                 new Traffic(encrypted, "tls-acl-create", Acls::createsWithCertificates, 50, 16, NONE),
                 new Traffic(audited, "audit-setData", Requests::setData, 50, 1, NONE),
                 new Traffic(audited, "audit-setData", Requests::setData, 50, 16, NONE),
+                new FirstMinute("first-minute", false, Loads.closedLoop(() -> Requests.setData(1024), 50, 16)),
                 new TlsStorm(),
                 new StartTime(),
                 new WatchMemory(false),
