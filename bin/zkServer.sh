@@ -202,15 +202,30 @@ find_sampling_flags() {
   esac
 }
 
+# The JVM reads these files of options before the command line, which would override a choice in them.
+has_early_options_file() {
+  local options_file='[[:space:]]@|-XX:VMOptionsFile=' early=" $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS"
+  [[ $early =~ $options_file || "$early $SERVER_JVMFLAGS $JVMFLAGS $_JAVA_OPTIONS" == *-XX:Flags=* ]]
+}
+
+# Sets compiler_flags, which halve the work of the JIT compiler (decision 0045). An operator's own commands replace them.
+find_compiler_flags() {
+  local file=$ZOO_LIB_DIR/compiler-commands.txt
+  compiler_flags=()
+  case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+    *-XX:CompileCommand* | *-XX:CompilerDirectivesFile*) ;;
+    *) [ ! -r "$file" ] || has_early_options_file || compiler_flags=("-XX:CompileCommandFile=$file") ;;
+  esac
+}
+
 # Sets crash_flags. The JVM's own file names contain the process ID, so a server that fails at every start would fill the disk.
 # With fixed names, the JVM keeps the first heap dump and the last crash report. An operator's own choice wins.
 # The names match the patterns with which operators collect the JVM's files. Process 1 has a fixed name anyway.
 find_crash_flags() {
   local chosen=" $SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS ${container_flags[*]}"
-  local options_file='[[:space:]]@|-XX:VMOptionsFile=' existing=$ZOO_LOG_DIR report=hs_err_pid.log
+  local existing=$ZOO_LOG_DIR report=hs_err_pid.log
   crash_flags=()
-  # The JVM reads these files before the command line, which would override a choice in them.
-  [[ ! " $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" =~ $options_file && $chosen != *-XX:Flags=* ]] || return 0
+  ! has_early_options_file || return 0
   # If the JVM cannot write the report, it goes back to its own name. The log directory is created later.
   while [[ ! -e $existing && $existing == */* ]]; do existing=${existing%/*}; done
   [ ! -w "${existing:-/}" ] || report=$ZOO_LOG_DIR/$report
@@ -226,6 +241,7 @@ find_command() {
   find_class_archive classes
   find_heap_flags
   find_sampling_flags
+  find_compiler_flags
   find_crash_flags
   local name=zookeeper-$USER-server-$HOSTNAME
   out_file=$ZOO_LOG_DIR/$name.out
@@ -237,8 +253,8 @@ find_command() {
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file" ${ZOO_LOG_FORMAT:+"-Dpaddock.log.format=$ZOO_LOG_FORMAT"}
     -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" ${exit_flag:+"$exit_flag"} "${crash_flags[@]}"
-    ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}" "${container_flags[@]}"
-    -cp "$CLASSPATH")
+    ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}" "${compiler_flags[@]}"
+    "${container_flags[@]}" -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.
   # shellcheck disable=SC2206
   command+=($SERVER_JVMFLAGS $JVMFLAGS)

@@ -91,6 +91,11 @@
       <destName>paddock-tools-${project.version}.jar</destName>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>${project.basedir}/src/assembly/compiler-commands.txt</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
     <!-- Scripts read the version from this name. -->
     <file>
       <source>${project.basedir}/tools/${module.target}/paddock-tools-${project.version}-names.jar</source>

@@ -163,6 +163,7 @@ public final class WindowsServer {
         if (Files.isRegularFile(logging)) {
             command.add("-Dlogback.configurationFile=" + logging);
         }
+        command.addAll(settings.compilerFlags());
         command.addAll(settings.serverFlags());
         command.addAll(List.of(startFlags));
         command.addAll(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Chooses the configuration and the JVM flags from the variables of {@code zkEnv.cmd}. */
 public record WindowsSettings(Map<String, String> environment) {
@@ -62,6 +63,16 @@ public record WindowsSettings(Map<String, String> environment) {
         flags.addAll(flags("SERVER_JVMFLAGS"));
         flags.addAll(flags("JVMFLAGS"));
         return flags;
+    }
+
+    /** Returns the flag for the installed compiler commands, unless the operator's own flags or files of options may have some. */
+    List<String> compilerFlags() {
+        Path file = Path.of(variable("ZOO_LIB_DIR"), "compiler-commands.txt");
+        boolean chosen = Stream.of("JVMFLAGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .flatMap(name -> Stream.concat(flags(name).stream(), flags("SERVER_" + name).stream()))
+                .anyMatch(
+                        flag -> flag.matches("(@|-XX:(CompileCommand|CompilerDirectivesFile|VMOptionsFile|Flags=)).*"));
+        return chosen || !Files.isReadable(file) ? List.of() : List.of("-XX:CompileCommandFile=" + file);
     }
 
     boolean isDefault(Path config) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,21 @@ class WindowsSettingsTest {
 
     @TempDir
     private Path home;
+
+    @Test
+    void theOperatorsCompilerCommandsReplaceTheInstalledOnes(@TempDir Path lib) throws IOException {
+        WindowsSettings plain = new WindowsSettings(Map.of("ZOO_LIB_DIR", lib.toString()));
+        assertThat(plain.compilerFlags()).isEmpty();
+
+        Path file = Files.createFile(lib.resolve("compiler-commands.txt"));
+
+        assertThat(plain.compilerFlags()).containsExactly("-XX:CompileCommandFile=" + file);
+        for (String name : List.of("SERVER_JVMFLAGS", "JDK_JAVA_OPTIONS", "SERVER_JAVA_TOOL_OPTIONS")) {
+            Map<String, String> chosen =
+                    Map.of("ZOO_LIB_DIR", lib.toString(), name, "-Xss1m \"-XX:CompileCommandFile=my file\"");
+            assertThat(new WindowsSettings(chosen).compilerFlags()).as(name).isEmpty();
+        }
+    }
 
     @Test
     void flagsKeepBackslashesAndQuotedSpaces() {
