@@ -45,7 +45,7 @@ class ThreadSchedulesTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("long")
     void aWriteIsAppliedOnceWhicheverThreadRunsItsStep() throws Exception {
         ScheduleExplorer.explore(SERVER_SCHEDULES, InlineApply::new, "written | 0 event", "written | 1");
     }
