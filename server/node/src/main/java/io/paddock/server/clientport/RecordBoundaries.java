@@ -1,6 +1,7 @@
 package io.paddock.server.clientport;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.paddock.server.tls.AcceptingHandler;
 import java.nio.ByteBuffer;
 
 /**
@@ -11,12 +12,18 @@ final class RecordBoundaries {
 
     private final ChannelHandlerContext context;
     private final SocketWrites socket;
+    private final AcceptingHandler tls;
     private int restOfFrame;
     private boolean hasUnflushedFrame;
 
     RecordBoundaries(ChannelHandlerContext context) {
         this.context = context;
         this.socket = context.pipeline().get(SocketWrites.class);
+        this.tls = context.pipeline().get(AcceptingHandler.class);
+    }
+
+    boolean prefersArray(int bytes) {
+        return tls.prefersArray(bytes);
     }
 
     /** Returns how many of these bytes the caller must write next. They must not end within the length field of a frame. */

@@ -1,5 +1,6 @@
 package io.paddock.server.clientport;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -299,8 +300,10 @@ final class SocketLink implements AddressedClientLink {
             if (records != null) {
                 piece = records.nextPiece(bytes, from + done, piece);
             }
-            context.write(
-                    context.alloc().directBuffer(piece).writeBytes(bytes, from + done, piece), context.voidPromise());
+            ByteBuf copy = records != null && records.prefersArray(piece)
+                    ? Unpooled.copiedBuffer(bytes, from + done, piece)
+                    : context.alloc().directBuffer(piece).writeBytes(bytes, from + done, piece);
+            context.write(copy, context.voidPromise());
             done += piece;
         }
     }

@@ -1,9 +1,13 @@
 package io.paddock.server.tls;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.ReferenceCounted;
 import io.netty.util.concurrent.EventExecutor;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Executor;
@@ -20,6 +24,9 @@ import javax.net.ssl.SSLEngine;
 public final class AcceptingHandler extends SslHandler {
 
     private static final long LOOP_WAIT_MS_MAX = 100;
+
+    /** Longer data stays in direct memory, which has its own budget. */
+    private static final int ARRAY_BYTES_MAX = 2048;
 
     /** Submits the steps of one handshake to the queue, one at a time. */
     private static final class Steps implements Executor {
@@ -107,6 +114,26 @@ public final class AcceptingHandler extends SslHandler {
         return steps.isUnderWay()
                 || (steps.last != null
                         && System.nanoTime() - steps.endedNanos < TimeUnit.MILLISECONDS.toNanos(answerMs));
+    }
+
+    /** Returns whether the engine is faster with so many bytes in an array than in direct memory, although that takes a copy. */
+    public boolean prefersArray(int bytes) {
+        return bytes <= ARRAY_BYTES_MAX && !(engine() instanceof ReferenceCounted);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+        super.channelRead(
+                ctx,
+                message instanceof ByteBuf bytes && prefersArray(bytes.readableBytes()) ? moveToArray(bytes) : message);
+    }
+
+    private static ByteBuf moveToArray(ByteBuf bytes) {
+        try {
+            return Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes));
+        } finally {
+            bytes.release();
+        }
     }
 
     @Override
