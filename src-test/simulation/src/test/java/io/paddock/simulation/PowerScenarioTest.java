@@ -2,13 +2,16 @@ package io.paddock.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.SetData;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.storage.log.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A power failure never needs an operator, and does not hide corruption (L5, H42). */
@@ -62,6 +65,44 @@ class PowerScenarioTest {
         }
     }
 
+    /** A large batch takes three writes and an fsync. Each round interrupts a later one of them. */
+    @Test
+    void aPowerFailureDuringDirectIoLosesNothingAcknowledged() {
+        Stage stage = new Stage(3);
+        Collection<SimPeer> peers = stage.simulation().peers().values();
+        byte[] value = new byte[400_000];
+        new Random(1).nextBytes(value);
+        for (int round = 0; round < 4; round++) {
+            stage.boot(1, 2, 3);
+            SimPeer leader = stage.leaderOf(1, 2, 3);
+            Probe probe = stage.session(leader);
+            SetData large = new SetData(Path.of("/large" + round), value, -1);
+            stage.done(probe.create("/large" + round));
+            for (int i = 0; i < 4; i++) {
+                stage.done(probe.send(OpCode.SET_DATA, large));
+            }
+            stage.pass(50);
+            long directBefore = leader.storage().disk().directBytes();
+            leader.storage().losePowerAfter(round);
+            probe.send(OpCode.SET_DATA, large);
+            stage.await("the leader loses its power", () -> !leader.isUp());
+            assertThat(leader.storage().disk().directBytes() > directBefore)
+                    .as("the second write is direct")
+                    .isEqualTo(round >= 1);
+            peers.forEach(SimPeer::crash);
+        }
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        for (SimPeer peer : peers) {
+            for (int round = 0; round < 4; round++) {
+                assertThat(peer.tree()
+                                .stat(peer.tree().find(Path.of("/large" + round)))
+                                .version())
+                        .isBetween(4, 5);
+            }
+        }
+    }
+
     /** A new log file would fsync the directory too. */
     @Test
     void theEpochsSurviveAPowerFailureBeforeTheFirstWrite() {
@@ -108,7 +149,7 @@ class PowerScenarioTest {
     private static void expectLostSectorToBeDetected(Stage stage) throws IOException {
         SimPeer peer = stage.peer(1);
         SimDisk disk = peer.storage().disk();
-        Path log = LogFile.list(disk, SimStorage.DIRECTORY).get(0).path();
+        var log = LogFile.list(disk, SimStorage.DIRECTORY).get(0).path();
         ByteBuffer sector = disk.tryRead(log, 512, 512);
         for (int i = 0; i < sector.limit(); i++) {
             disk.flip(log, 512L + i, sector.get(i));

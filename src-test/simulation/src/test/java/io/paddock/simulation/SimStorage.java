@@ -154,6 +154,7 @@ final class SimStorage {
 
     private void replaceDisk() {
         disk = new SimDisk(luck.next());
+        disk.supportDirectIo(null);
         disk.createDirectories(DIRECTORY);
         disk.fileSystem(small == null ? 0 : small.totalBytes());
     }
@@ -652,7 +653,7 @@ final class SimStorage {
     }
 
     private TxnLog openLog(long lastZxid) {
-        return new TxnLog(disk, DIRECTORY, lastZxid, LOG_OPTIONS, new LogListener());
+        return new TxnLog(disk, DIRECTORY, lastZxid, LOG_OPTIONS, new LogListener(), () -> 0);
     }
 
     private final class LogListener implements TxnLogListener {

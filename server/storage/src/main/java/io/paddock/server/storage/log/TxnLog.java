@@ -70,7 +70,8 @@ public final class TxnLog implements Closeable {
         this(disk, directory, lastZxid, options, listener, System::nanoTime);
     }
 
-    TxnLog(
+    /** The same with another clock for the duration of fsyncs, which decides on direct I/O. */
+    public TxnLog(
             Disk disk,
             Path directory,
             long lastZxid,
