@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,26 @@ class PaddockClientOverTlsTest {
             assertThat(server.log())
                     .contains(": the client does not speak TLS")
                     .contains(": the client presented no certificate");
+        }
+    }
+
+    /** The server moves short reads and responses to arrays, so a long record can arrive in both kinds of buffer. */
+    @Test
+    void shortAndLongValuesArriveUnchanged() throws Exception {
+        SecureServer setup = SecureServer.below(folder);
+        Path own = setup.authority.keyStore("own.pem", new CertificateBuilder().subject("CN=client"));
+        Tls tls = Tls.trusting(setup.authority.trustStore("trusted.pem"), "").showing(own, "");
+        Random random = new Random(1);
+        try (ServerProcess server = setup.setup.start();
+                Client client = open(setup.connectString(), tls, Duration.ofSeconds(20))) {
+            client.blocking().create(NewNode.persistent("/value"));
+            for (int round = 0; round < 200; round++) {
+                byte[] value = new byte[round == 100 ? 512 << 10 : random.nextInt(1 << random.nextInt(17))];
+                random.nextBytes(value);
+                client.blocking().setData("/value", value, -1);
+                assertThat(client.blocking().getData("/value").data()).isEqualTo(value);
+            }
+            assertThat(server.log()).doesNotContain("Exception");
         }
     }
 
