@@ -208,12 +208,12 @@ has_early_options_file() {
   [[ $early =~ $options_file || "$early $SERVER_JVMFLAGS $JVMFLAGS $_JAVA_OPTIONS" == *-XX:Flags=* ]]
 }
 
-# Sets compiler_flags, which halve the work of the JIT compiler (decision 0045). An operator's own commands replace them.
+# Sets compiler_flags, which halve the work of the JIT compiler (decision 0045). An operator's own file or inline command replaces them.
 find_compiler_flags() {
   local file=$ZOO_LIB_DIR/compiler-commands.txt
   compiler_flags=()
   case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
-    *-XX:CompileCommand* | *-XX:CompilerDirectivesFile*) ;;
+    *-XX:CompileCommandFile=* | *-XX:CompileCommand=[Ii]nline*) ;;
     *) [ ! -r "$file" ] || has_early_options_file || compiler_flags=("-XX:CompileCommandFile=$file") ;;
   esac
 }

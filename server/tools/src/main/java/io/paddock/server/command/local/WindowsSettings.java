@@ -65,14 +65,19 @@ public record WindowsSettings(Map<String, String> environment) {
         return flags;
     }
 
-    /** Returns the flag for the installed compiler commands, unless the operator's own flags or files of options may have some. */
+    /** Returns the flag for the installed compiler commands, unless it could override a choice of the operator. {@code zkServer.sh} has the same rule. */
     List<String> compilerFlags() {
         Path file = Path.of(variable("ZOO_LIB_DIR"), "compiler-commands.txt");
-        boolean chosen = Stream.of("JVMFLAGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
-                .flatMap(name -> Stream.concat(flags(name).stream(), flags("SERVER_" + name).stream()))
-                .anyMatch(
-                        flag -> flag.matches("(@|-XX:(CompileCommand|CompilerDirectivesFile|VMOptionsFile|Flags=)).*"));
+        String choice = "-XX:(CompileCommandFile=|CompileCommand=[Ii]nline|Flags=).*";
+        boolean chosen = hasServerFlag(choice, "JVMFLAGS", "_JAVA_OPTIONS")
+                || hasServerFlag(choice + "|(@|-XX:VMOptionsFile=).*", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
         return chosen || !Files.isReadable(file) ? List.of() : List.of("-XX:CompileCommandFile=" + file);
+    }
+
+    private boolean hasServerFlag(String pattern, String... variables) {
+        return Stream.of(variables)
+                .flatMap(name -> Stream.concat(flags(name).stream(), flags("SERVER_" + name).stream()))
+                .anyMatch(flag -> flag.matches(pattern));
     }
 
     boolean isDefault(Path config) {

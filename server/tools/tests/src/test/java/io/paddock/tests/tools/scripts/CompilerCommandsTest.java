@@ -71,7 +71,7 @@ class CompilerCommandsTest extends WithOneServer {
                 "JAVA_TOOL_OPTIONS -XX:CompileCommandFile=mine",
                 "JAVA_TOOL_OPTIONS -XX:VMOptionsFile=mine",
                 "JDK_JAVA_OPTIONS @mine",
-                "_JAVA_OPTIONS -XX:CompilerDirectivesFile=mine"
+                "_JAVA_OPTIONS -XX:Flags=mine"
             })
     void theOperatorsCommandsReplaceTheFile(String variable, String flag) throws IOException {
         assertThat(paddock.zkServer(
@@ -81,6 +81,15 @@ class CompilerCommandsTest extends WithOneServer {
                         .out())
                 .contains(Installation.SERVER_CLASS)
                 .doesNotContain(FILE);
+    }
+
+    @Test
+    void anUnrelatedCommandKeepsTheFile() throws IOException {
+        Map<String, String> environment = Map.of("JVMFLAGS", "-XX:CompileCommand=exclude,*.apply");
+
+        assertThat(paddock.zkServer(environment, "print-cmd", server.file().toString())
+                        .out())
+                .contains(FILE);
     }
 
     private String outputOfAStart() throws IOException {
