@@ -62,7 +62,7 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>3.30.17</jline.version>
     <commons.cli.version>1.11.0</commons.cli.version>
