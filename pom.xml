@@ -59,6 +59,8 @@
     <excludedGroups>long,extended</excludedGroups>
     <!-- Two test JVMs at a time: most tests use one core, or wait. -->
     <forkCount>2</forkCount>
+    <!-- A pattern of further files that the linter skips. It matches none, except in the profile format-changed-files. -->
+    <lint.unchanged>(?!)</lint.unchanged>
 
     <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -613,7 +615,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- In a clone, the formatter looks only at files that differ from the upstream branch. The long tier checks all files. -->
+    <!-- In a clone, the formatter and the linter look only at files that differ from the upstream branch. The long tier checks all files. -->
     <profile>
       <id>format-changed-files</id>
       <activation>
@@ -624,7 +626,51 @@
           <exists>${maven.multiModuleProjectDirectory}/.git/refs/remotes/origin/HEAD</exists>
         </file>
       </activation>
+      <properties>
+        <lint.unchanged>(?!.*/(${lint.changed})).*</lint.unchanged>
+      </properties>
       <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Sets lint.changed to a pattern of the module's changed and new files, or of all files if git fails. -->
+                <id>changed-files</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <exec executable="git" failifexecutionfails="false" outputproperty="changed.edited" errorproperty="changed.error"
+                          resultproperty="changed.result">
+                      <arg line="diff --name-only origin/HEAD -- src"/>
+                    </exec>
+                    <exec executable="git" failifexecutionfails="false" outputproperty="changed.new" errorproperty="changed.error">
+                      <arg line="ls-files --others --exclude-standard --full-name -- src"/>
+                    </exec>
+                    <loadresource property="changed.pattern">
+                      <string value="${changed.edited}&#10;${changed.new}&#10;"/>
+                      <filterchain>
+                        <tokenfilter delimOutput="|">
+                          <containsregex pattern="\.java"/>
+                          <replaceregex pattern="[^\w/]" replace="." flags="g"/>
+                        </tokenfilter>
+                      </filterchain>
+                    </loadresource>
+                    <property name="changed.pattern" value=""/>
+                    <condition property="lint.changed" value="${changed.pattern}(?!)" else=".*">
+                      <equals arg1="${changed.result}" arg2="0"/>
+                    </condition>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -739,7 +785,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-(test-)?sources/.*|${lint.older})</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-(test-)?sources/.*|${lint.older})|${lint.unchanged}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
                   <path>
@@ -769,6 +815,35 @@
                     <file>${maven.multiModuleProjectDirectory}/.mvn/lint.properties</file>
                   </files>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Maven Central requires sources, Javadoc and signatures for every library. .ci/central-bundle uses this profile. -->
+    <profile>
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

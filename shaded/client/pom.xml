@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.paddock.client</module.name>
+    <shaded.original>client</shaded.original>
     <shaded.prefix>io.paddock.shaded.client</shaded.prefix>
   </properties>
 

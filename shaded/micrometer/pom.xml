@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.paddock.client.micrometer</module.name>
+    <shaded.original>client/micrometer</shaded.original>
     <shaded.prefix>io.paddock.shaded.client</shaded.prefix>
     <module.descriptor>${project.basedir}/../../client/micrometer/src/main/module/module-info.java</module.descriptor>
   </properties>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.paddock.testing</module.name>
+    <shaded.original>testing</shaded.original>
     <shaded.prefix>io.paddock.shaded.testing</shaded.prefix>
   </properties>
 
