@@ -5,6 +5,8 @@ import ctypes
 import os
 import signal
 import subprocess
+import sys
+import threading
 from pathlib import Path
 
 TIMED_OUT = 124
@@ -17,7 +19,14 @@ prctl = ctypes.CDLL(None).prctl
 SIGNALS = {signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
 
 
-def run(command: str, directory: Path, environment: dict[str, str], log: Path, minutes_max: float) -> int:
+def interrupt_on_signals() -> None:
+    """A background job inherits an ignored SIGINT, and the shell's tests of Ctrl-C would be skipped. An ignored SIGHUP comes from nohup."""
+    for number in SIGNALS:
+        if number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN:
+            signal.signal(number, signal.default_int_handler)
+
+
+def run(command: str, directory: Path, environment: dict[str, str], log: Path, minutes_max: float, echo: bool) -> int:
     """Returns the exit code. After KeyboardInterrupt, the command gets SIGTERM and some time to remove its mounts and namespaces."""
     prctl(PR_SET_CHILD_SUBREAPER, 1)
     # timeout passes a signal on to the whole process group. The outer shell waits for the command's own cleanup.
@@ -34,6 +43,10 @@ def run(command: str, directory: Path, environment: dict[str, str], log: Path, m
             start_new_session=True,
             preexec_fn=lambda: prctl(PR_SET_PDEATHSIG, signal.SIGTERM),  # For a check that gets SIGKILL.
         )
+    ended = threading.Event()
+    follower = threading.Thread(target=follow, args=(log, ended), daemon=True)
+    if echo:
+        follower.start()
     try:
         return wait_for(child.pid)
     except KeyboardInterrupt:
@@ -42,6 +55,20 @@ def run(command: str, directory: Path, environment: dict[str, str], log: Path, m
         raise
     finally:
         kill_descendants()
+        ended.set()
+        if echo:
+            follower.join()
+
+
+def follow(log: Path, ended: threading.Event) -> None:
+    """Copies the growing log to standard output."""
+    signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)  # Only the main thread may take them, or its wait would not end.
+    with log.open("rb") as file:
+        last = False
+        while not last:
+            last = ended.wait(0.2)
+            sys.stdout.buffer.write(file.read())
+            sys.stdout.buffer.flush()
 
 
 def wait_for(pid: int) -> int:

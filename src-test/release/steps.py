@@ -1,8 +1,14 @@
-"""The steps of the release check, in the order in which they run: the quick ones first. docs/internals/how-it-is-tested.md describes the tests."""
+"""The list of all test suites, in the order in which they run. src-test/README.md is the manual.
 
-from step import Step
+A step runs nightly and for a release, unless it names its occasions.
+"""
 
-RELEASES = ("89f615c", "b4e16af", "be4c6172", "66a98af7", "952117bf")
+import os
+
+from releases import COMMITS
+from step import OCCASIONS, Step
+
+RELEASES = tuple(COMMITS.values())
 ZOOKEEPER_VERSIONS = ("3.5.10", "3.6.4", "3.7.2", "3.8.0", "3.8.4", "3.9.6")
 
 BUILD = "./mvnw -B -q -DskipTests -pl server -am package"
@@ -12,6 +18,13 @@ EVERYTHING = ("",)
 MANUAL_AND_DEPLOY = ("docs/", "deploy/", "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 CLUSTER = ("src-test/cluster/",)
 BROWSER = (("/usr/bin/chromium", "chromium"), ("/usr/bin/certutil", "libnss3-tools"))
+# Without these, some tests skip themselves.
+SUITE_PROGRAMS = (("setfacl", "acl"), ("script", "bsdutils"), ("unshare", "util-linux"), ("ip", "iproute2"), ("ps", "procps"))
+KAZOO = ("iproute2", *(f"python3-{name}" for name in ("kazoo", "pytest", "mock", "objgraph", "pure-sasl", "gevent", "eventlet")))
+CLICKHOUSE = ("clickhouse-server", "iproute2")
+NPM = (("npm", "npm"),)
+PRODUCTION = ("iproute2", "nftables", "openssl", "curl", "netcat-openbsd", "iputils-ping", "sysstat", "procps", "python3-kazoo")
+KERBEROS = ("krb5-kdc", "krb5-admin-server", "krb5-user")
 
 # These need a release that writes session markers and does not track writes.
 OLDER_SERVER_TESTS = (
@@ -39,6 +52,14 @@ SUITE_SKIPS = (
     "TlsErrorsTest#aMissingPermissionIsNamed",
 )
 NEED_A_NEWER_JDK = ("VirtualThreadsTest", "StartupDoctorTest#aNewJavaRefusesTheSecurityManagerAndAcceptsAnAutomaticArchive")
+# No package provides what these need: IPv6, an overlay in a user namespace, and a default heap below 16 GB on newer JDKs.
+DEPEND_ON_THE_MACHINE = (
+    "FourLetterWordTest#anAddressOfVersionSixNeedsNoBracketsAndMayHaveThem",
+    "FileChangesTest#recoverRefusesAConfigurationThatIsPartOfTheImage",
+    "GuestClassLoaderTest#theLastCloseLeavesNoThreadAndFreesTheClassLoader",
+    "GuestClassLoaderTest#theClientWorksOnNetty41",
+)
+NEED_ROOT = ("BackupTest", "FileChangesTest", "FullDiskTest", "ImageDefaultsTest", "OutOfMemoryTest", "PackageAsRootTest")
 
 # Name: the package below io.paddock, its module, and what else its tests read. The part "rest" takes every other class.
 SUITE_PARTS = {
@@ -70,6 +91,21 @@ def maven(name: str, module: str, tests: str, options: str, **more) -> Step:
     return Step(name, command, (module + "/",), classes(tuple(tests.split(","))), **more)
 
 
+def verify(name: str, options: str, occasion: str) -> Step:
+    """The README's test command, with any user and JDK. It continues after a failed test, so that one run shows all failures."""
+    return Step(
+        name,
+        f"src-test/support/time-build ./mvnw -B -ntp verify --fail-at-end -Dmaven.test.failure.ignore {options}".rstrip(),
+        EVERYTHING,
+        occasions=(occasion,),
+        suite=True,
+        skips=SUITE_SKIPS + NEED_A_NEWER_JDK + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
+        programs=SUITE_PROGRAMS + BROWSER,
+        jdk=None,
+        minutes_max=80,
+    )
+
+
 def suite(jdk: int) -> list[Step]:
     """-Dtest selects the tests of all tiers, and -Dlong makes them run at CI's size."""
     common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True}
@@ -77,25 +113,56 @@ def suite(jdk: int) -> list[Step]:
     steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, lint=True, **common)]
     for name, (package, module, reads) in SUITE_PARTS.items():
         command = f"{VERIFY} -Dlong -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
-        steps.append(Step(f"jdk{jdk}-{name}", command, (module + "/", *reads), programs=BROWSER if name == "server" else (), **common))
+        programs = SUITE_PROGRAMS + (BROWSER if name == "server" else ())
+        steps.append(Step(f"jdk{jdk}-{name}", command, (module + "/", *reads), programs=programs, **common))
     return steps
 
 
 STEPS = [
-    Step("self-test", "python3 src-test/release/test_check.py", ("src-test/release/",), jdk=None),
-    Step("shellcheck", ".ci/shellcheck", EVERYTHING, programs=(("shellcheck", "shellcheck"),), jdk=None),
-    Step("model", "src-test/model/check", ("src-test/model/",), programs=(("spin", "spin"), ("gcc", "gcc")), jdk=None),
-    Step("monitoring-rules", "src-test/monitoring/run rules", ("src-test/monitoring/", "deploy/"), jdk=None),
-    Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), jdk=None),
-    Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/")),
-    Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",)),
+    Step("self-test", "python3 src-test/release/test_check.py", EVERYTHING, occasions=OCCASIONS, jdk=None),
+    Step("shellcheck", ".ci/shellcheck", EVERYTHING, occasions=OCCASIONS, programs=(("shellcheck", "shellcheck"),), jdk=None),
+    Step(
+        "model",
+        "src-test/model/check",
+        ("src-test/model/",),
+        occasions=OCCASIONS,
+        programs=(("spin", "spin"), ("gcc", "gcc")),
+        packages=("libc6-dev",),
+        jdk=None,
+    ),
+    # The other occasions have larger steps in place of the next three. The first build must be one with the linter, or it finds nothing to compile.
+    verify("long-tier", "-Dlong", "change"),
+    Step(
+        "previous-release",
+        "src-test/cluster/mixed-releases latest MixedReleasesTest,MixedReleaseClientsTest",
+        CLUSTER,
+        ("MixedReleasesTest", "MixedReleaseClientsTest"),
+        occasions=("change",),
+        only_with_history=True,
+        jdk=None,
+        minutes_max=30,
+    ),
+    Step("consumer-boot3", "src-test/consumers/run boot3", ("src-test/consumers/", "docs/"), occasions=("change",), jdk=None, minutes_max=30),
+    verify("default-tier", "", "nightly"),
+    Step("workflows", ".ci/actionlint", (".github/",), programs=(("shellcheck", "shellcheck"),), jdk=None),
+    Step("monitoring-rules", "src-test/monitoring/run rules", ("src-test/monitoring/", "deploy/"), packages=("prometheus",), jdk=None),
+    Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), programs=NPM, jdk=None),
+    Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/"), packages=("prometheus", "openssl")),
+    Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",), packages=KAZOO),
     *(Step(f"consumers-jdk{jdk}", "src-test/consumers/run", ("src-test/consumers/", "docs/"), jdk=jdk) for jdk in (17, 25)),
-    Step("clickhouse", f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore", ("src-test/clickhouse/",)),
+    Step(
+        "clickhouse",
+        f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore",
+        ("src-test/clickhouse/",),
+        programs=NPM,
+        packages=CLICKHOUSE,
+    ),
     Step(
         "windows",
         f"{BUILD} && src-test/windows/check",
         ("src-test/windows/",),
         programs=(("/usr/lib/wine/wine64", "wine64"),),
+        packages=("wine",),
     ),
     Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING),
     Step(
@@ -109,6 +176,8 @@ STEPS = [
         "kubernetes",
         f"src-test/kubernetes/run --release {RELEASES[-1]}",
         ("src-test/kubernetes/", "deploy/", "docs/deploy/kubernetes.md", "docs/deploy/bitnami.md"),
+        occasions=("release",),
+        own_machine=True,
         root=True,
     ),
     Step(
@@ -116,6 +185,7 @@ STEPS = [
         "python3 src-test/production/test_harness.py",
         ("src-test/production/",),
         programs=(("ip", "iproute2"), ("ping", "iputils-ping")),
+        packages=PRODUCTION,
         root=True,
     ),
     Step(
@@ -123,26 +193,40 @@ STEPS = [
         # The part "access" needs ClickHouse, and the jars of Curator and ZooKeeper that this module fetches.
         "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/clickhouse/run install && src-test/production/check --mode tls",
         ("src-test/production/", "src-test/clickhouse/", "docs/"),
+        programs=NPM,
+        packages=PRODUCTION + CLICKHOUSE,
         root=True,
     ),
-    Step("production-kerberos", f"{BUILD} && src-test/production/check --mode kerberos", ("src-test/production/", "docs/"), root=True),
+    Step(
+        "production-kerberos",
+        f"{BUILD} && src-test/production/check --mode kerberos",
+        ("src-test/production/", "docs/"),
+        packages=PRODUCTION + KERBEROS,
+        root=True,
+    ),
     Step(
         "production-open",
         "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/production/check --mode open",
         ("src-test/production/", "src-test/clickhouse/", "docs/"),
         programs=(("clickhouse-server", "clickhouse-server"),),
+        packages=PRODUCTION,
         root=True,
     ),
     Step(
         "speed",
         f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {RELEASES[-1]}",
         ("src-test/benchmarks/",),
+        occasions=("release",),
+        own_machine=True,
     ),
     Step(
         "fault-matrix",
         "./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/fault-matrix",
         ("src-test/benchmarks/",),
+        occasions=("release",),
+        own_machine=True,
         programs=(("ip", "iproute2"), ("nft", "nftables"), ("cc", "gcc")),
+        packages=("libc6-dev", "procps"),
         root=True,
     ),
     Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
@@ -152,7 +236,7 @@ STEPS = [
     *(Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS) for each in RELEASES),
     *(
         Step(f"old-tools-{each}", f"src-test/cluster/mixed-releases {each} ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",))
-        for each in RELEASES[RELEASES.index("66a98af7") :]  # Earlier releases have no bin/paddock.
+        for each in RELEASES[RELEASES.index(COMMITS["1.0.0"]) :]  # Earlier releases have no bin/paddock.
     ),
     Step("old-tests-self-test", "python3 src-test/api/test_verdict.py", ("src-test/api/",), jdk=None),
     *(
@@ -160,14 +244,14 @@ STEPS = [
             f"old-tests-{name}",
             f"src-test/api/release-tests {RELEASES[-1]} {module}",
             ("src-test/api/", "deploy/"),
-            programs=BROWSER if name == "server" else (),
+            programs=SUITE_PROGRAMS + (BROWSER if name == "server" else ()),
             root=True,
         )
         for name, module in RELEASE_TEST_MODULES.items()
     ),
     Step(
-        "release-be4c6172-clients",
-        f"src-test/cluster/mixed-releases be4c6172 '{','.join(OLDER_SERVER_TESTS)}'",
+        f"release-{COMMITS['0.3.0']}-clients",
+        f"src-test/cluster/mixed-releases 0.3.0 '{','.join(OLDER_SERVER_TESTS)}'",
         (*CLUSTER, "client/tests/", "server/tools/tests/"),
         classes(OLDER_SERVER_TESTS),
     ),
@@ -191,5 +275,5 @@ STEPS = [
         "FileFuzzTest,FrameFuzzTest,HistoryFuzzTest,JournalFuzzTest",
         "-Dseconds=60 -Dhistory.fuzz=10000 -Djournal.rounds=3000",
     ),
-    Step("soak", "src-test/cluster/soak", CLUSTER, ("EnsembleSoak",), minutes_max=180),
+    Step("soak", "src-test/cluster/soak", CLUSTER, ("EnsembleSoak",), occasions=("release",), minutes_max=180),
 ]

@@ -1,5 +1,6 @@
-"""Tests the release check with made-up steps, in a Git repository of its own. It also tests that the real steps name existing tests."""
+"""Tests src-test/run and the release check with made-up steps, in a Git repository of its own. It also tests that the real steps name existing tests."""
 
+import json
 import os
 import re
 import shutil
@@ -8,9 +9,12 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from collections import defaultdict
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+from releases import COMMITS
+from step import OCCASIONS
 from steps import STEPS
 
 HERE = Path(__file__).resolve().parent
@@ -23,7 +27,7 @@ def report(name: str, body: str = "") -> str:
     return f"mkdir -p m/target/surefire-reports && echo '{xml}' >m/target/surefire-reports/TEST-io.{name}.xml"
 
 
-class CheckTest(unittest.TestCase):
+class RepositoryCase(unittest.TestCase):
     def setUp(self) -> None:
         self.work = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.clone = self.work / "clone"
@@ -46,6 +50,8 @@ class CheckTest(unittest.TestCase):
         definitions = ", ".join(f"Step({name!r}, **{defaults | step!r})" for name, step in steps.items())
         self.commit("src-test/release/steps.py", f"from step import Step\nSTEPS = [{definitions}]\n")
 
+
+class CheckTest(RepositoryCase):
     def check(self, *arguments: str) -> dict[str, str]:
         """Returns the result of each step in the table."""
         done = subprocess.run([*self.command, *arguments], capture_output=True, text=True, check=False, timeout=60)
@@ -59,6 +65,10 @@ class CheckTest(unittest.TestCase):
         self.assertEqual(self.check("[ab]"), {"a": "passed", "b": "FAILED", "c": "to do"})
         self.assertEqual(self.check(), {"a": "passed", "b": "FAILED", "c": "passed"})
         self.assertEqual((self.work / "clone-release-check/ran").read_text().split(), ["a", "b", "c"])
+
+    def test_only_the_steps_of_a_release_count(self) -> None:
+        self.define(a={}, b={"command": "false", "occasions": ("change",)})
+        self.assertEqual(self.check(), {"a": "passed"})
 
     def test_a_pass_after_a_failure_of_the_same_code_names_the_failure(self) -> None:
         self.define(a={"command": "test -e ../once || ! touch ../once"})
@@ -177,18 +187,94 @@ class CheckTest(unittest.TestCase):
                 self.assertEqual(self.check("--status"), {"a": "to do"})
 
 
+class RunTest(RepositoryCase):
+    def setUp(self) -> None:
+        super().setUp()
+        shutil.copy(HERE.parent / "run", self.clone / "src-test")
+        self.commit("src-test/support/releases.txt", "1.0.0 0123456789\n")
+        self.environment = dict(os.environ)
+
+    def last_line(self, exit_code: int, *arguments: str) -> str:
+        command = [self.clone / "src-test/run", *arguments]
+        done = subprocess.run(command, env=self.environment, capture_output=True, text=True, check=False, timeout=60)
+        self.output = done.stdout + done.stderr
+        self.assertEqual(done.returncode, exit_code, self.output)
+        return self.output.splitlines()[-1]
+
+    def test_an_occasion_runs_its_steps_on_uncommitted_files(self) -> None:
+        self.define(a={"command": "cat file", "occasions": ("change",)}, b={"command": "false"}, c={"own_machine": True})
+        (self.clone / "file").write_text("not committed")
+        self.assertEqual(self.last_line(0, "change"), "1 passed, 0 failed, 0 skipped")
+        self.assertIn("not committed", self.output)
+        self.assertEqual(self.last_line(0, "nightly", "c"), "1 passed, 0 failed, 0 skipped")
+        self.assertIn("no step matches 'a'", self.last_line(2, "nightly", "a"))
+        self.assertEqual(json.loads(self.last_line(0, "release", "--matrix")), ["b"])
+
+    def test_a_run_continues_and_names_every_failure_and_unexpected_skip(self) -> None:
+        self.define(
+            script={"command": "false"},
+            failure={"command": report("OneTest", '<failure message="wrong"/>') + " && " + report("TwoTest", "<error>broken</error>")},
+            skip={"command": report("ThreeTest", '<skipped message="no browser"/>')},
+            expected={"command": report("FourTest", "<skipped/>"), "skips": ("FourTest",)},
+            missing={"programs": (("no-such-program", "its-package"),)},
+        )
+        self.assertEqual(self.last_line(1, "nightly"), "4 passed, 5 failed, 1 skipped")
+        self.assertRegex(self.output, "failed: OneTest#second.*wrong\n +failed: TwoTest#second.*broken")
+        self.assertRegex(self.output, "unexpected skip: ThreeTest#second.*no browser")
+        self.assertIn("src-test/run nightly script failure skip missing\n", self.output)
+
+    def test_a_failure_without_a_readable_report_is_no_pass(self) -> None:
+        self.define(logged={"command": "echo '[ERROR] There are test failures.'"}, cut={"command": report("OneTest", "<")})
+        self.assertEqual(self.last_line(1, "nightly"), "0 passed, 2 failed, 0 skipped")
+
+    def test_a_step_is_omitted_only_in_a_clone_without_any_release(self) -> None:
+        self.define(a={"command": "false", "only_with_history": True})
+        self.assertEqual(self.last_line(0, "nightly"), "0 passed, 0 failed, 1 skipped")
+        self.assertIn("git fetch --unshallow", self.output)
+        self.commit("src-test/support/releases.txt", "1.0.0 HEAD\n1.1.0 0123456789\n")
+        self.assertEqual(self.last_line(1, "nightly"), "0 passed, 1 failed, 0 skipped")
+
+    def test_packages_are_installed_only_on_request_and_despite_a_failed_update(self) -> None:
+        apt = self.work / "apt-get"
+        apt.write_text(f'#!/bin/bash\n[[ $* == *" install "*" its-package" ]] && cp "$0" "{self.work}/its-program"\n')
+        apt.chmod(0o755)
+        self.environment["PATH"] = f"{self.work}:{os.environ['PATH']}"
+        self.define(a={"programs": (("its-program", "its-package"),)})
+        self.assertEqual(self.last_line(1, "nightly"), "0 passed, 1 failed, 0 skipped")
+        self.assertEqual(self.last_line(0, "nightly", "--install", "a"), "1 passed, 0 failed, 0 skipped")
+
+
+class SupportTest(unittest.TestCase):
+    def test_bash_and_python_read_the_same_releases(self) -> None:
+        for name, commit in {**COMMITS, "latest": list(COMMITS.values())[-1], "HEAD": "HEAD"}.items():
+            self.assertEqual(subprocess.check_output([HERE.parent / "support/release-commit", name], text=True), commit + "\n")
+
+    def test_each_release_has_a_recorded_api(self) -> None:
+        self.assertEqual({jar.stem for jar in HERE.parent.glob("api/*.jar")} - {"auth-provider"}, set(COMMITS.values()))
+
+    def test_a_timed_build_keeps_its_exit_code_and_lists_each_module(self) -> None:
+        output = "[INFO] --- maven-jar-plugin:3.5.1:jar (default-jar) @ one ---\n[INFO] --- surefire:3.5.4:test (default-test) @ two ---\nend\n"
+        command = [HERE.parent / "support/time-build", "sh", "-c", "cat; exit 3"]
+        done = subprocess.run(command, input=output, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 3)
+        self.assertRegex(done.stdout, "(?s)" + re.escape(output) + r".*\none [ \d]+\ntwo [ \d]+\ntotal ")
+
+
 class StepsTest(unittest.TestCase):
     def test_the_steps_name_existing_scripts_classes_and_methods(self) -> None:
         root = HERE.parents[1]
-        sources = list(root.glob("**/src/test/java/**/*.java"))
+        sources = defaultdict(list)
+        for file in root.glob("**/src/test/java/**/*.java"):
+            sources[file.stem].append(file)
         self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
         for step in STEPS:
             with self.subTest(step=step.name):
+                self.assertTrue(step.occasions and set(step.occasions) <= set(OCCASIONS), step.occasions)
                 for path in (*step.reads, *re.findall(r"(?:^| )((?:src-test|server|client)/[\w/.-]+)", step.command)):
                     self.assertTrue((root / path).exists(), path)
                 for test in (*step.tests, *step.skips, *re.findall(r"\w+#\w+", step.command)):
                     name, _, method = test.partition("#")
-                    self.assertTrue(any(file.stem == name and f"void {method}" in file.read_text() for file in sources), test)
+                    self.assertTrue(any(f"void {method}" in file.read_text() for file in sources[name]), test)
 
 
 if __name__ == "__main__":
