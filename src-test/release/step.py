@@ -13,7 +13,7 @@ OPTIONAL = re.compile(
     r"""(?!.*pom\.xml$) (
         docs/ | deploy/ | \.github/ | [^/]+\.md$
         | (client|server/node|server/tools)/tests/
-        | src-test/(?!support/|fixtures/|release/(check|(execution|machine|processes|reports|step)\.py)$)
+        | src-test/(?!support/|python/|fixtures/|release/(check|(execution|machine|processes|reports|step)\.py)$)
     )""",
     re.VERBOSE,
 )

@@ -32,7 +32,7 @@ class DocLinksTest {
         List<Path> pages;
         try (Stream<Path> top = Files.list(root);
                 Stream<Path> docs = Files.walk(root.resolve("docs"))) {
-            pages = Stream.concat(top, docs)
+            pages = Stream.concat(Stream.concat(top, docs), Stream.of(root.resolve("src-test/README.md")))
                     .filter(DocLinksTest::isPage)
                     .sorted()
                     .toList();
