@@ -102,7 +102,7 @@ def verify(name: str, options: str, occasion: str) -> Step:
         skips=SUITE_SKIPS + NEED_A_NEWER_JDK + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
         programs=SUITE_PROGRAMS + BROWSER,
         jdk=None,
-        minutes_max=80,
+        minutes_max=70,
     )
 
 
@@ -110,7 +110,7 @@ def suite(jdk: int) -> list[Step]:
     """-Dtest selects the tests of all tiers, and -Dlong makes them run at CI's size."""
     common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True}
     rest = ",".join(["**/*Test", "!**/*$*", *(f"!io/paddock/{package}/**/*" for package, _, _ in SUITE_PARTS.values())])
-    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, lint=True, **common)]
+    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, programs=SUITE_PROGRAMS, lint=True, **common)]
     for name, (package, module, reads) in SUITE_PARTS.items():
         command = f"{VERIFY} -Dlong -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
         programs = SUITE_PROGRAMS + (BROWSER if name == "server" else ())
@@ -140,9 +140,9 @@ STEPS = [
         occasions=("change",),
         only_with_history=True,
         jdk=None,
-        minutes_max=30,
+        minutes_max=15,
     ),
-    Step("consumer-boot3", "src-test/consumers/run boot3", ("src-test/consumers/", "docs/"), occasions=("change",), jdk=None, minutes_max=30),
+    Step("consumer-boot3", "src-test/consumers/run boot3", ("src-test/consumers/", "docs/"), occasions=("change",), jdk=None, minutes_max=15),
     verify("default-tier", "", "nightly"),
     Step(
         "site",
@@ -151,7 +151,7 @@ STEPS = [
         occasions=OCCASIONS,
         packages=("mkdocs", "mkdocs-material", "python3-markdown-it", "python3-pygments"),
         jdk=None,
-        minutes_max=30,
+        minutes_max=15,
     ),
     Step("workflows", ".ci/actionlint", (".github/",), programs=(("shellcheck", "shellcheck"),), jdk=None),
     Step("monitoring-rules", "src-test/monitoring/run rules", ("src-test/monitoring/", "deploy/"), packages=("prometheus",), jdk=None),
