@@ -53,6 +53,7 @@ public final class TreeDump {
                 if (!server.isAlive() || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
+                System.out.println("Reading the tree of " + server.connectString() + " again after " + e);
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
             }
         }
