@@ -14,9 +14,6 @@ import java.util.concurrent.Semaphore;
 final class Direction {
     private static final int PIECE_BYTES = 64 << 10;
 
-    /** On the way at a time. Linux lets a sender have 4 MiB unacknowledged, and here nobody waits for the way back. */
-    private static final int WINDOW_BYTES = 2 << 20;
-
     /** Blocks until bytes that were sent at that time may arrive. The end of the stream counts as 0 bytes. */
     @FunctionalInterface
     interface Delay {
@@ -34,10 +31,14 @@ final class Direction {
     }
 
     private final BlockingQueue<Piece> onTheWay = new LinkedBlockingQueue<>();
-    private final Semaphore window = new Semaphore(WINDOW_BYTES);
+    private final Semaphore window;
+    private final int pieceBytes;
     private final Delay delay;
 
-    Direction(Delay delay) {
+    /** Stops reading from the sender while {@code windowBytes} are in flight. */
+    Direction(Delay delay, int windowBytes) {
+        this.window = new Semaphore(windowBytes);
+        this.pieceBytes = Math.min(PIECE_BYTES, windowBytes);
         this.delay = delay;
     }
 
@@ -57,7 +58,7 @@ final class Direction {
 
     /** Until that socket ends. */
     void takeFrom(Socket sender) {
-        byte[] buffer = new byte[PIECE_BYTES];
+        byte[] buffer = new byte[pieceBytes];
         try {
             for (int count = sender.getInputStream().read(buffer);
                     count > 0;

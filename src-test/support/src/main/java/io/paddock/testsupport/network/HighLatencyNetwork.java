@@ -25,6 +25,9 @@ public final class HighLatencyNetwork implements Network, AutoCloseable {
 
     private static final long DIAL_AGAIN_MS = 10;
 
+    /** Linux lets a sender have 4 MiB unacknowledged per round trip, and a relay holds bytes for half of one. */
+    private static final int WINDOW_BYTES = 2 << 20;
+
     /** The owner may end an outage early. */
     private static final long LOOK_AGAIN_NANOS = 100_000_000;
 
@@ -66,7 +69,8 @@ public final class HighLatencyNetwork implements Network, AutoCloseable {
         Site far = site(peer);
         InetAddress host = InetAddress.getByName(hosts.apply(peer));
         Direction.Delay delay = (sentNanos, bytes) -> awaitArrival(sentNanos, near, far);
-        PeerRelay line = new PeerRelay(InetAddress.getByName(hosts.apply(0)), () -> dial(host, target), delay, delay);
+        PeerRelay line = new PeerRelay(
+                InetAddress.getByName(hosts.apply(0)), () -> dial(host, target), delay, delay, WINDOW_BYTES);
         line.hideElectionAddresses();
         lines.add(line);
         return line.port();

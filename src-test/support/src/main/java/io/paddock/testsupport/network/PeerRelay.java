@@ -26,16 +26,18 @@ final class PeerRelay implements AutoCloseable {
 
     private final ServerSocket listening;
     private final Dialer dialer;
+    private final int windowBytes;
     private final Direction.Delay toTarget;
     private final Direction.Delay toCaller;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile boolean hidesElectionAddresses;
 
     /** Listens on a free port of that address. */
-    PeerRelay(InetAddress address, Dialer dialer, Direction.Delay toTarget, Direction.Delay toCaller)
+    PeerRelay(InetAddress address, Dialer dialer, Direction.Delay toTarget, Direction.Delay toCaller, int windowBytes)
             throws IOException {
         this.listening = new ServerSocket(0, 50, address);
         this.dialer = dialer;
+        this.windowBytes = windowBytes;
         this.toTarget = toTarget;
         this.toCaller = toCaller;
         start(this::acceptAll);
@@ -75,8 +77,8 @@ final class PeerRelay implements AutoCloseable {
         }
     }
 
-    private static Direction deliverTo(Socket receiver, Direction.Delay delay) {
-        Direction direction = new Direction(delay);
+    private Direction deliverTo(Socket receiver, Direction.Delay delay) {
+        Direction direction = new Direction(delay, windowBytes);
         start(() -> direction.handTo(receiver));
         return direction;
     }

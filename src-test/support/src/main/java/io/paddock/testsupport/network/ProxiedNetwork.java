@@ -14,6 +14,9 @@ import java.util.Set;
  */
 public final class ProxiedNetwork implements FragileNetwork {
 
+    /** Small, so that the sender's buffers fill during a partition. */
+    private static final int WINDOW_BYTES = 16 << 10;
+
     private record Way(long from, long to) {}
 
     private record Door(long at, int port) {}
@@ -54,7 +57,8 @@ public final class ProxiedNetwork implements FragileNetwork {
                     InetAddress.getLoopbackAddress(),
                     () -> dial(port, there, back),
                     (sentNanos, bytes) -> there.pass(bytes),
-                    (sentNanos, bytes) -> back.pass(bytes));
+                    (sentNanos, bytes) -> back.pass(bytes),
+                    WINDOW_BYTES);
             proxies.put(door, proxy);
         }
         return proxy.port();
