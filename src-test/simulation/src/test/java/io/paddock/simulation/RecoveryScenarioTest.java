@@ -8,6 +8,7 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.replica.OtherHistories;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.storage.recovery.EpochFiles;
@@ -103,6 +104,7 @@ class RecoveryScenarioTest {
             stage.pass(1_000);
             disaster.requireEpochContained();
             stage.peer(3).crash(); // An old majority that serves newer data would refuse the recovery.
+            stage.await("the loss of the old quorum", () -> !stage.peer(2).serves());
             stage.boot(1);
             disaster.requireRecovered(peers.subList(0, 2));
             requireAllRecovered();
@@ -204,8 +206,51 @@ class RecoveryScenarioTest {
         stage.boot(3);
 
         disaster.requireRecovered(peers.subList(1, 3));
-        assertThat(join(1, 2, true)).isTrue();
+        assertThat(join(1, 2, false)).isTrue();
         requireAllRecovered();
+    }
+
+    @Test
+    void aSurvivorDoesNotLeadItsCopiesWhileAServerWithoutALeaderRefuses() throws IOException {
+        start(3, 2, 1);
+        stage.peer(4).crash();
+        recover(4, List.of(3L, 4L, 5L));
+        stage.peer(5).wipe();
+        stage.pass(100);
+        disaster.tryLock(stage.peer(3));
+        peers.forEach(SimPeer::crash);
+        restartWith(stage.peer(4).ensemble(), 4, 5);
+        stage.await("the transfer", stage.peer(5)::restores);
+        stage.await("the end of the transfer", () -> !stage.peer(5).restores());
+        peers.forEach(SimPeer::crash);
+
+        requireNoLeaderAmong(3, 4);
+        requireNoLeaderAmong(5);
+    }
+
+    @Test
+    void repeatingARecoveryGivesUpNoLaterWrites() throws IOException {
+        loseEnsemble();
+        serveAfterRecovery();
+        peers.forEach(SimPeer::crash);
+        requireNoLeaderAmong(2);
+
+        assertThatThrownBy(() -> disaster.recover(stage.peer(1), ALL, peers.subList(1, 2), Disaster.NO_CRASH))
+                .hasMessageContaining("newer data on p2");
+        disaster.recoverInVain(stage.peer(1), ALL, 20_000);
+        requireNoLeaderAmong(1);
+    }
+
+    @Test
+    void aReplacementMachineDoesNotPassTheRecoveredListOn() throws IOException {
+        loseDynamicEnsemble();
+        Ensemble old = stage.peer(3).ensemble();
+        recover(1, ALL);
+        stage.peer(2).wipe();
+        stage.peer(2).edit(stage.peer(1).ensemble());
+        requireNoLeaderAmong(2, 3);
+
+        assertThat(stage.peer(3).ensemble()).isEqualTo(old);
     }
 
     @Test
@@ -218,11 +263,12 @@ class RecoveryScenarioTest {
         stage.boot(3);
         stage.pass(60_000);
 
+        assertThat(stage.peer(3).isBlank()).isTrue();
         assertThat(peers).noneMatch(SimPeer::serves);
     }
 
     @Test
-    void aJoinGivesUpTheWritesSinceARecovery() throws IOException {
+    void aJoinNeedsDiscardToGiveUpTheWritesSinceARecovery() throws IOException {
         loseEnsemble();
         recover(1, ALL);
         stage.boot(2, 3);
@@ -230,8 +276,9 @@ class RecoveryScenarioTest {
         disaster.giveUp();
         stage.boot(1);
         stage.pass(5_000);
-        assertThat(join(2, 1, false)).isTrue();
-        assertThat(join(3, 1, false)).isTrue();
+        assertThat(join(2, 1, false)).isFalse();
+        assertThat(join(2, 1, true)).isTrue();
+        assertThat(join(3, 1, true)).isTrue();
 
         requireAllRecovered();
     }
@@ -293,6 +340,35 @@ class RecoveryScenarioTest {
 
         stage.mend();
         requireAllRecovered();
+    }
+
+    @Test
+    void aJoinedServerWithANewDiskWaitsUnderAnyList() throws IOException {
+        start(3, 1, 1);
+        recoverOutOfReach(List.of(1L, 4L));
+        stage.peer(4).wipe();
+        stage.boot(4);
+        assertThat(join(4, 1, false)).isTrue();
+        stage.configure(List.of(4L), List.of(4L));
+        requireNoLeaderAmong(4);
+
+        stage.mend();
+        restartWith(stage.peer(1).ensemble(), 2, 3, 4);
+        requireAllRecovered();
+    }
+
+    @Test
+    void aServerThatCrashedBetweenALeadersSnapshotAndItsEpochIsNoUnusedCopy() throws IOException {
+        loseEnsemble();
+        disaster.recoverInVain(stage.peer(3), ALL, 9_000);
+        recover(1, ALL);
+        fetchOnly(2);
+        long epoch = stage.peer(2).currentEpochOnDisk();
+        new EpochFiles(stage.peer(2).storage().disk(), SimStorage.DIRECTORY).write(epoch + 2, epoch);
+        requireNoLeaderAmong(2, 3);
+
+        assertThat(join(2, 3, false)).isFalse();
+        assertThat(disaster.isRecovered(stage.peer(2))).isTrue();
     }
 
     @Test
@@ -605,7 +681,9 @@ class RecoveryScenarioTest {
     /** The first attempt on server 3 has that epoch. Servers 1 and 2 serve the second. */
     private void recoverTwice(long abandonedEpoch) throws IOException {
         loseEnsemble();
+        stage.peer(3).clock().jumpWall(3_600_000); // Its cutoff must not be what protects the second.
         disaster.recoverInVain(stage.peer(3), ALL, abandonedEpoch);
+        stage.peer(3).clock().jumpWall(0);
         recover(1, ALL);
         stage.boot(1, 2);
         disaster.requireRecovered(peers.subList(0, 2));
@@ -732,6 +810,15 @@ class RecoveryScenarioTest {
         stage.peer(3).wipe();
         stage.boot(3);
         restartWith(stage.peer(1).ensemble(), 1, 2);
+        // ZooKeeper and earlier releases pass a list on without having its data.
+        stage.peer(2)
+                .hear(
+                        3,
+                        Notification.of(
+                                PeerState.LOOKING,
+                                new Vote(3, -1, 0),
+                                1,
+                                EnsembleText.write(stage.peer(3).ensemble())));
         stage.pass(5_000);
         assertThat(stage.peer(2).ensemble().voters()).isEqualTo(ALL);
     }

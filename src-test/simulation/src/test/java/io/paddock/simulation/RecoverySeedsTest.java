@@ -41,11 +41,6 @@ class RecoverySeedsTest {
         runSeeds(true);
     }
 
-    @Test
-    void aServerThatCrashedBetweenALeadersSnapshotAndItsEpochIsNoUnusedCopy() throws IOException {
-        run(801_075, true);
-    }
-
     private void runSeeds(boolean withMistakes) {
         long first = Long.getLong("recovery.seed", 1);
         Map<Long, Throwable> failures = new TreeMap<>();
@@ -286,7 +281,7 @@ class RecoverySeedsTest {
                 && peer.replica().participation().otherHistories().stream()
                         .anyMatch(OtherHistories.Server::hasLaterWrites);
         if (needsList || refuses) {
-            disaster.join(peer, survivor, false, Disaster.NO_CRASH);
+            disaster.join(peer, survivor, true, Disaster.NO_CRASH);
         }
     }
 

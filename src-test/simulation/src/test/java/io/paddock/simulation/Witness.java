@@ -72,7 +72,7 @@ final class Witness {
     private final TreeMap<Long, Ensemble> listsByEpoch = new TreeMap<>();
     /** The configurations that ever had an established leader. */
     private final List<Ensemble> deciding = new ArrayList<>();
-    /** The list of the newest leader since the {@link #origin}; null before the first. */
+    /** The list of the newest leader since the {@link #origin}, or else the operator's. */
     private Ensemble lastRecoveredList;
 
     /** By which what was committed last was committed. */
@@ -131,7 +131,7 @@ final class Witness {
         initial.put(Zxid.epoch(zxid), origin);
         committed = origin;
         quorums = members;
-        lastRecoveredList = null;
+        lastRecoveredList = members;
         return origin;
     }
 
@@ -415,7 +415,7 @@ final class Witness {
                 && !peer.isBlank()
                 && !isGivenUp(peer.durable())
                 && peer.acceptedEpochOnDisk() < epoch;
-        if (lastRecoveredList != null && lastRecoveredList.isQuorum(isUnbound)) {
+        if (lastRecoveredList.isQuorum(isUnbound)) {
             throw new Broken(
                     "S9",
                     leader + " leads in " + leader.ensemble() + ", and " + lastRecoveredList

@@ -34,6 +34,7 @@ import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -206,6 +207,10 @@ public final class Participation {
         return fence.offersSnapshot();
     }
 
+    RecoveryCutoff cutoff() {
+        return self.voterGuard().cutoff();
+    }
+
     private void send(long to, Notification notification) {
         world.notify(to, fence.toSend(to, notification.with(failover.contact(role, nowMs)), nowMs));
     }
@@ -217,6 +222,8 @@ public final class Participation {
         }
         if (received.needsResponse() && role.serves()) {
             send(from, election.report());
+        } else if (received.needsResponse() && fence.refuses(from)) {
+            send(from, fence.abstention());
         }
         Notification notification = received.notification();
         leaveSupersededHistory();
@@ -520,6 +527,8 @@ public final class Participation {
             become(new Looking(
                     "the server on which paddock recover finished must lead first. Start it, or repeat the recovery",
                     true));
+        } else if (leader == self.sid() && fence.isRefused(nowMs)) {
+            become(new Looking("another server has served since paddock recover ran", true));
         } else if (leader == self.sid()) {
             Establishing establishing = new Establishing(self, byOracle, new ElectionView(), nowMs);
             become(establishing);

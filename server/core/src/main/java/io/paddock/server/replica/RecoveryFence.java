@@ -11,6 +11,7 @@ import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.history.EpochMargin;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
@@ -21,8 +22,8 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
 import io.paddock.server.zab.wire.RecoveryCutoff;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,7 @@ import java.util.regex.Pattern;
  *       votes and lists, whatever their epochs, until an operator decides (hazard H55).
  *   <li>While a member of such a recovery has served and is running, the other is neither offered nor fetched. One new disk could give it a quorum.
  *   <li>A server that has served since a recovery's {@linkplain RecoveryCutoff cutoff} refuses that recovery, unless the recovery has served too. The
- *       survivor makes no offer while it hears a refusal.
+ *       survivor neither offers nor leads while it hears a refusal.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -52,8 +53,8 @@ final class RecoveryFence {
     private static final Pattern COMMENT =
             Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?(?:#cutoff .*\n)?");
 
-    /** A comment after the member list, for a server whose recovery the sender refuses. */
-    private static final String REFUSAL = "\n#refused";
+    /** A comment after the member list, with the fingerprint of the recovery that the sender refuses. */
+    private static final String REFUSAL = "\n#refused ";
 
     /** Withdraws whatever its sender has said before. */
     private static final Notification ABSTENTION =
@@ -64,8 +65,8 @@ final class RecoveryFence {
     private final ServedRecoveries served = new ServedRecoveries();
     private final LongSupplier newestAppliedMs;
 
-    /** The members whose last notification this server has refused. */
-    private final Set<Long> refused = new TreeSet<>();
+    /** The members whose last notification this server has refused. A refusal outlasts the loss of the leader. */
+    private final Map<Long, RecoveryId> refused = new TreeMap<>();
 
     /**
      * What a notification means.
@@ -107,11 +108,30 @@ final class RecoveryFence {
     }
 
     private boolean mayOffer(long nowMs) {
-        return offersSnapshot() && !served.conflictWith(history.recovery(), nowMs) && !served.anyRefuses(nowMs);
+        return offersSnapshot() && !served.conflictWith(history.recovery(), nowMs) && !isRefused(nowMs);
+    }
+
+    boolean isRefused(long nowMs) {
+        return self.voterGuard().cutoff() != null && served.anyRefuses(nowMs);
+    }
+
+    boolean refuses(long sid) {
+        return refused.containsKey(sid);
+    }
+
+    /** Returns a notification that can carry a refusal, and gets no response. */
+    Notification abstention() {
+        return withMembers(ABSTENTION, EnsembleText.write(self.configuration().current()));
+    }
+
+    /** Whether this is a replacement machine with a list whose version may come from a recovery. */
+    private boolean hasOnlyTheList() {
+        return history.acceptedEpoch() == 0
+                && Zxid.epoch(self.configuration().current().version()) >= EpochMargin.above(0, 0);
     }
 
     Notification toSend(long to, Notification n, long nowMs) {
-        if (history.isSuperseded()) {
+        if (history.isSuperseded() || hasOnlyTheList()) {
             // With its version, the list would spread to old servers that know of no recovery.
             return self.configuration().changeable()
                     ? withMembers(
@@ -120,7 +140,11 @@ final class RecoveryFence {
         } else if (history.recoveredEpoch() == 0 && refused.isEmpty()) {
             return n;
         }
-        return withMembers(n, comment(nowMs) + n.configuration() + (refused.contains(to) ? REFUSAL : ""));
+        return withMembers(
+                n,
+                comment(nowMs)
+                        + n.configuration()
+                        + (refuses(to) ? REFUSAL + refused.get(to).fingerprint() : ""));
     }
 
     private String comment(long nowMs) {
@@ -137,7 +161,7 @@ final class RecoveryFence {
     }
 
     Received receive(long from, Notification n, EnsembleRole role, long nowMs) {
-        refused.remove(from);
+        RecoveryId refusedBefore = refused.remove(from);
         String members = n.configuration();
         Matcher comment = COMMENT.matcher(members == null ? "" : members);
         RecoveryId theirs = RecoveryId.NONE;
@@ -146,7 +170,9 @@ final class RecoveryFence {
             members = members.substring(comment.end());
             long epoch = Long.parseLong(comment.group(1));
             theirs = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
-            if (theirs.follows(history.recovery()) && hasServedSince(RecoveryCutoff.find(comment.group()), role)) {
+            boolean hasHadLeader = role.serves() || theirs.equals(refusedBefore);
+            if (theirs.follows(history.recovery())
+                    && hasServedSince(RecoveryCutoff.find(comment.group()), hasHadLeader)) {
                 return refuse(from, n, theirs);
             }
             boolean offers = comment.group(2) != null && !served.conflictWith(theirs, nowMs);
@@ -159,10 +185,8 @@ final class RecoveryFence {
             }
             isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
         }
-        boolean isRefusal = members != null
-                && members.endsWith(REFUSAL)
-                && history.recovery().follows(theirs)
-                && !isForeign(members);
+        boolean isRefusal =
+                members != null && members.endsWith(REFUSAL + history.recovery().fingerprint());
         if (self.configuration().current().peer(from) != null) {
             served.onHeard(from, theirs, n.vote().peerEpoch(), isRefusal, nowMs);
         }
@@ -201,13 +225,13 @@ final class RecoveryFence {
 
     /**
      * Whether a recovery would lose writes that its operator has not given up. Servers that have lost their disks and started an empty ensemble are
-     * behind the zxid. The clocks matter only while this server has no leader.
+     * behind the zxid. The clocks matter only if this server has had no leader since it first heard of the recovery.
      */
-    private boolean hasServedSince(RecoveryCutoff cutoff, EnsembleRole role) {
+    private boolean hasServedSince(RecoveryCutoff cutoff, boolean hasHadLeader) {
         return cutoff != null
                 && !history.isSuperseded()
                 && history.storedEnd() > cutoff.zxid()
-                && (role.serves() || newestWriteMs() > cutoff.timeMs());
+                && (hasHadLeader || newestWriteMs() > cutoff.timeMs());
     }
 
     private long newestWriteMs() {
@@ -220,7 +244,7 @@ final class RecoveryFence {
 
     private Received refuse(long from, Notification n, RecoveryId theirs) {
         if (self.configuration().current().peer(from) != null) {
-            refused.add(from);
+            refused.put(from, theirs);
         }
         return new Received(
                 ABSTENTION,

@@ -404,7 +404,8 @@ public final class Replica {
                 new HistoryEnd(history.currentEpoch(), history.storedEnd()),
                 highest,
                 history.recoveredEpoch(),
-                history.isSuperseded() ? 0 : history.recovery().stamp());
+                history.isSuperseded() ? 0 : history.recovery().stamp(),
+                history.isSuperseded() ? null : participation.cutoff());
     }
 
     /**

@@ -55,7 +55,10 @@ final class PeerText {
                 : "Current epoch: " + report.end().epoch() + "\nLast logged zxid: 0x"
                         + Long.toHexString(report.end().zxid()) + "\nHighest epoch: " + report.highestEpoch()
                         + "\nRecovered epoch: " + report.recoveredEpoch() + "\n"
-                        + (report.recoveryStamp() == 0 ? "" : "Recovery stamp: " + report.recoveryStamp() + "\n");
+                        + (report.recoveryStamp() == 0 ? "" : "Recovery stamp: " + report.recoveryStamp() + "\n")
+                        + (report.cutoff() == null
+                                ? ""
+                                : "Recovery cutoff: " + report.cutoff().text() + "\n");
     }
 
     private static String line(EnsembleView.Member member) {

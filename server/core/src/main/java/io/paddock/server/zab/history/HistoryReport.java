@@ -1,6 +1,7 @@
 package io.paddock.server.zab.history;
 
 import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 
 /**
  * What a server reports to an operator about its data, even without a quorum.
@@ -9,8 +10,14 @@ import io.paddock.server.zab.wire.HistoryEnd;
  * @param highestEpoch the highest epoch that the server knows
  * @param recoveredEpoch the epoch of the newest recovery that the server knows, or 0
  * @param recoveryStamp see {@link RecoveryId}; 0 unless the server has the data of that recovery
+ * @param cutoff null unless the server has the data of a recovery that has not served
  */
-public record HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch, long recoveryStamp) {
+public record HistoryReport(
+        HistoryEnd end, long highestEpoch, long recoveredEpoch, long recoveryStamp, RecoveryCutoff cutoff) {
+
+    public HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch, long recoveryStamp) {
+        this(end, highestEpoch, recoveredEpoch, recoveryStamp, null);
+    }
 
     public HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch) {
         this(end, highestEpoch, recoveredEpoch, 0);

@@ -22,7 +22,16 @@ public record RecoveryCutoff(long zxid, long timeMs) {
                 : null;
     }
 
+    /** Reads the result of {@link #text}. Returns null for null or any other text. */
+    public static RecoveryCutoff parse(String text) {
+        return text == null ? null : find("#cutoff " + text);
+    }
+
+    public String text() {
+        return Long.toHexString(zxid) + " " + timeMs;
+    }
+
     public String toComment() {
-        return "#cutoff " + Long.toHexString(zxid) + " " + timeMs + "\n";
+        return "#cutoff " + text() + "\n";
     }
 }

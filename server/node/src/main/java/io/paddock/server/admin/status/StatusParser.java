@@ -17,6 +17,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -194,7 +195,8 @@ public final class StatusParser {
                         new HistoryEnd(number("Current epoch: ", peer), Long.parseUnsignedLong(hex, 16)),
                         number("Highest epoch: ", peer),
                         number("Recovered epoch: ", peer),
-                        Math.max(0, number("Recovery stamp: ", peer)));
+                        Math.max(0, number("Recovery stamp: ", peer)),
+                        RecoveryCutoff.parse(find("Recovery cutoff: (.*)", peer)));
     }
 
     private static EnsembleView view(String peer) {

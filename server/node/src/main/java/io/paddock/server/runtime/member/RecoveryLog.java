@@ -2,7 +2,6 @@ package io.paddock.server.runtime.member;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.OtherHistories;
-import io.paddock.server.storage.recovery.JoinFile;
 import io.paddock.server.zab.history.Self;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +17,7 @@ final class RecoveryLog {
             "run paddock recover --join on the servers with the unwanted data (docs/runbooks/no-quorum.md)";
 
     private static final String UNDO_JOIN =
-            " (to undo the join, stop this server, put its previous zoo.cfg back, and delete version-2/" + JoinFile.NAME
-                    + ")";
+            " (to undo the join, run paddock recover --join with the --server whose data you want, or recover here)";
 
     private final Self self;
     private volatile List<OtherHistories.Server> others = List.of();

@@ -107,13 +107,18 @@ public final class HistoryReplacement {
      * @return the folders that hold the former files
      */
     public List<Path> replaceBy(Tree tree, long epoch, long knownUntilMs) throws IOException {
+        return replaceBy(tree, epoch, knownUntilMs, HistoryReplacement::belongsToHistory);
+    }
+
+    /** The same, but moves only the files with these names aside. */
+    List<Path> replaceBy(Tree tree, long epoch, long knownUntilMs, Predicate<String> names) throws IOException {
         tree.lastZxid(Zxid.of(epoch, 0));
         RecoveryMark.markRestored(tree, knownUntilMs);
         Path snapshot;
         try (TreeCapture capture = tree.capture()) {
             snapshot = new SnapshotWriter(disk, directories.snapshots(), SnapshotOptions.DEFAULTS).write(capture);
         }
-        return setAside(snapshot, HistoryReplacement::belongsToHistory);
+        return setAside(snapshot, names);
     }
 
     /** Moves the files with these names, except that file, into new folders. */

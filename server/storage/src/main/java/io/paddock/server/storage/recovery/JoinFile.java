@@ -13,8 +13,8 @@ public final class JoinFile {
 
     public static final String NAME = "paddock.joined";
 
-    private static final Pattern TEXT =
-            Pattern.compile("\uFEFF?epoch=([1-9][0-9]{0,9})\\Rstamp=([0-9]{1,18})\\Rfinal=(true|false)\\s*");
+    private static final Pattern TEXT = Pattern.compile(
+            "\uFEFF?epoch=([1-9][0-9]{0,9})\\Rstamp=([0-9]{1,18})\\Rfinal=(true|false)\\RcurrentEpoch=([0-9]{1,18})\\s*");
 
     private final Disk disk;
     private final Path path;
@@ -28,27 +28,32 @@ public final class JoinFile {
         return disk.exists(path);
     }
 
-    public JoinedRecovery read() throws IOException {
+    /** The join is void if the server has had a leader since, as it may under ZooKeeper or an earlier release. */
+    public JoinedRecovery read(long currentEpoch) throws IOException {
         if (!exists()) {
             return JoinedRecovery.NONE;
         }
         Matcher text = TEXT.matcher(TextFiles.read(disk, path));
         if (!text.matches()) {
-            throw new IOException(
-                    path + " is corrupt: expected the lines epoch, stamp and final. Repeat paddock recover --join,"
-                            + " or delete the file and put the previous zoo.cfg back");
+            throw new IOException(path
+                    + " is corrupt: expected the lines epoch, stamp, final and currentEpoch. Repeat paddock recover --join,"
+                    + " or delete the file and put the previous zoo.cfg back");
+        }
+        if (currentEpoch > Long.parseLong(text.group(4))) {
+            return JoinedRecovery.NONE;
         }
         return new JoinedRecovery(
                 new RecoveryId(Long.parseLong(text.group(1)), Long.parseLong(text.group(2))),
                 Boolean.parseBoolean(text.group(3)));
     }
 
-    public void write(JoinedRecovery joined) throws IOException {
+    public void write(JoinedRecovery joined, long currentEpoch) throws IOException {
         RecoveryId recovery = joined.recovery();
         TextFiles.replace(
                 disk,
                 path,
-                "epoch=" + recovery.epoch() + "\nstamp=" + recovery.stamp() + "\nfinal=" + joined.isFinal() + "\n");
+                "epoch=" + recovery.epoch() + "\nstamp=" + recovery.stamp() + "\nfinal=" + joined.isFinal()
+                        + "\ncurrentEpoch=" + currentEpoch + "\n");
     }
 
     public void delete() throws IOException {

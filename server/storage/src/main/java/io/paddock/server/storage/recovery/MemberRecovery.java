@@ -85,6 +85,7 @@ public final class MemberRecovery {
         if (RecoveryJoin.REASON.equals(reason)) {
             // Even a voter that every quorum needs can wait: the survivor offers its snapshot without an election.
             quarantine.setAside();
+            recovery().removeMarker();
             LOG.info("This server waits for the data of the ensemble that paddock recover --join has named");
             return recovery().lost();
         }

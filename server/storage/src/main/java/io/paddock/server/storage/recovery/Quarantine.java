@@ -82,7 +82,7 @@ public final class Quarantine {
     }
 
     /** Returns -1 if it cannot be read. */
-    private long currentEpoch() {
+    long currentEpoch() {
         try {
             return Math.max(0, new EpochFiles(disk, snapDirectory).stored().current());
         } catch (IOException unreadable) {
@@ -148,7 +148,8 @@ public final class Quarantine {
         return epoch < 0 ? reason : reason + "\ncurrentEpoch=" + epoch + "\n";
     }
 
-    private void write(String reason) throws IOException {
+    /** Replaces any earlier reason. */
+    void write(String reason) throws IOException {
         Path unfinished = snapDirectory.resolve(MARKER + UNFINISHED);
         disk.deleteIfExists(unfinished);
         try (DiskFile file = disk.create(unfinished)) {

@@ -37,7 +37,10 @@ public final class QuorumRecovery {
     private final HistoryEnd end;
     private final RecoveryId previous;
     private final long random;
-    private final long lastWriteZxid;
+
+    /** Of the unused recovery that this one repeats, or null. A repetition gives up no more writes. */
+    private final RecoveryCutoff earlier;
+
     private long highestEpoch;
 
     /** Loads the data as a start would. For a preview, pass a disk that discards changes. The hash seed must be random. */
@@ -58,26 +61,16 @@ public final class QuorumRecovery {
         this.end = new HistoryEnd(epochs.current(), state.lastZxid());
         this.previous = RecoveryMark.recovery(state.tree());
         this.random = options.hashSeed();
-        this.lastWriteZxid = findLastWrite(disk);
+        this.earlier = previous.hasServed(end.epoch())
+                ? null
+                : new VotersFile(disk, directories.snapshots(), previous.fingerprint()).tryReadCutoff();
         // Other servers may wait for the same recovery as this one, and take no lower epoch.
         this.highestEpoch = Math.max(
                 epochs.accepted(),
-                new JoinFile(disk, directories.snapshots()).read().recovery().epoch());
-    }
-
-    /** An unused recovery has raised the zxid without a write. Returns 0 if its record is lost, which gives up the fewest writes. */
-    private long findLastWrite(Disk disk) {
-        if (!previous.exists() || previous.hasServed(end.epoch())) {
-            return end.zxid();
-        }
-        try {
-            RecoveryCutoff earlier = new VotersFile(disk, directories.snapshots(), previous.fingerprint())
-                    .read()
-                    .cutoff();
-            return earlier == null ? 0 : earlier.zxid();
-        } catch (IOException unreadable) {
-            return 0;
-        }
+                new JoinFile(disk, directories.snapshots())
+                        .read(epochs.current())
+                        .recovery()
+                        .epoch());
     }
 
     public RecoveredState state() {
@@ -106,6 +99,11 @@ public final class QuorumRecovery {
         } else if (report.end().zxid() != -1 && report.end().isAheadOf(end)) {
             throw new IOException("There is newer data on " + name + ": " + report.end() + ", against " + end
                     + " here. Stop it, and recover there.");
+        } else if (earlier != null
+                && previous.follows(report.recovery())
+                && report.end().zxid() > earlier.zxid()) {
+            throw new IOException("There is newer data on " + name + ": " + report.end() + ", against zxid "
+                    + Zxid.toHex(earlier.zxid()) + " here before the first attempt. Stop it, and recover there.");
         }
         highestEpoch = Math.max(highestEpoch, report.highestEpoch());
     }
@@ -151,15 +149,22 @@ public final class QuorumRecovery {
     /** Returns the folders with the previous files. */
     public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, MemberWriter writer)
             throws IOException {
-        RecoveryCutoff cutoff = new RecoveryCutoff(lastWriteZxid, Math.max(nowMs, state.newestTimeMs()));
+        RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(end.zxid(), nowMs);
         Tree tree = state.tree();
         HistoryReplacement.endSessions(tree);
         tree.lastZxid(Zxid.of(epoch, 0));
         RecoveryId recovery = previous.next(end.epoch(), epoch, random);
         RecoveryMark.markRecovered(tree, recovery);
-        List<Path> folders = new HistoryReplacement(disk, directories).replaceBy(tree, epoch, state.newestTimeMs());
+        // After a crash, the snapshot must not start without its cutoff.
         new VotersFile(disk, directories.snapshots(), recovery.fingerprint())
                 .write(new RecordedVoters(recovery.fingerprint(), List.of(members), cutoff));
+        String record = VotersFile.PREFIX + recovery.fingerprint();
+        List<Path> folders = new HistoryReplacement(disk, directories)
+                .replaceBy(
+                        tree,
+                        epoch,
+                        state.newestTimeMs(),
+                        name -> HistoryReplacement.belongsToHistory(name) && !name.equals(record));
         writer.write(members);
         // This tells the survivor from the servers that copy its snapshot, and lets it win their election.
         new EpochFiles(disk, directories.snapshots()).write(epoch + 1, epoch + 1);

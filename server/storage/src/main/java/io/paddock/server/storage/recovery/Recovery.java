@@ -321,7 +321,7 @@ public final class Recovery {
         return false;
     }
 
-    private void removeMarker() throws IOException {
+    void removeMarker() throws IOException {
         for (Path marker : markers()) {
             if (disk.exists(marker)) {
                 disk.delete(marker);

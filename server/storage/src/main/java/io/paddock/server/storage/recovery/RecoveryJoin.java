@@ -8,6 +8,7 @@ import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecoveryId;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class RecoveryJoin {
     public enum Effect {
         /** The files stay. Older data loses its vote, and the running server sets it aside when it has the recovered data. */
         KEEPS_DATA,
-        /** It sets aside a recovery that has not served here, in favor of one that is serving. */
+        /** It sets aside a recovery that has not served here, in favor of an ensemble that is serving. */
         ABANDONS_RECOVERY,
         /** It sets aside data whose loss no recovery has announced. The operator must confirm that. */
         DISCARDS_WRITES
@@ -36,6 +37,7 @@ public final class RecoveryJoin {
     private final boolean isWaiting;
     private final RecoveredState state;
     private final RecoveryId own;
+    private final RecoveryCutoff ownCutoff;
     private final EpochFiles.Epochs epochs;
 
     /** Loads the data as a start would. Pass a disk that discards changes. */
@@ -46,6 +48,7 @@ public final class RecoveryJoin {
         this.isWaiting = new JoinFile(disk, directories.snapshots()).exists();
         this.state = quarantined == null ? tryLoad(disk, directories, options) : null;
         this.own = state == null ? RecoveryId.NONE : RecoveryMark.recovery(state.tree());
+        this.ownCutoff = new VotersFile(disk, directories.snapshots(), own.fingerprint()).tryReadCutoff();
         this.epochs = state == null
                 ? null
                 : new EpochFiles(disk, directories.snapshots()).load(state.lastZxid(), own.epoch());
@@ -82,6 +85,8 @@ public final class RecoveryJoin {
         RecoveryId theirs = source.recovery();
         if (isRepeated) {
             return Effect.ABANDONS_RECOVERY;
+        } else if (theirs.follows(own) && hasWritesAfter(source.cutoff())) {
+            return Effect.DISCARDS_WRITES;
         } else if (state == null
                 || own.isSame(theirs)
                 || (theirs.epoch() > epochs.accepted() && own.yieldsTo(theirs, epochs.accepted()))) {
@@ -89,7 +94,17 @@ public final class RecoveryJoin {
         }
         long dataEpoch = Math.max(epochs.current(), Zxid.epoch(state.lastZxid()));
         boolean isUnused = own.exists() && !own.hasServed(dataEpoch) && own.sharesPastWith(theirs);
-        return isUnused && hasLeader && theirs.exists() ? Effect.ABANDONS_RECOVERY : Effect.DISCARDS_WRITES;
+        boolean hasSameWrites = ownCutoff != null && source.end().zxid() >= ownCutoff.zxid();
+        return isUnused && hasLeader && (theirs.exists() || hasSameWrites)
+                ? Effect.ABANDONS_RECOVERY
+                : Effect.DISCARDS_WRITES;
+    }
+
+    private boolean hasWritesAfter(RecoveryCutoff cutoff) {
+        return state != null
+                && cutoff != null
+                && state.lastZxid() > cutoff.zxid()
+                && state.newestTimeMs() > cutoff.timeMs();
     }
 
     /**
@@ -106,18 +121,27 @@ public final class RecoveryJoin {
             QuorumRecovery.MemberWriter writer)
             throws IOException {
         JoinFile file = new JoinFile(disk, directories.snapshots());
-        // An empty voter that every quorum needs must vote, or no leader could restore it (hazard H19).
-        boolean mustVote = state == null && !members.decidesWithout(sid);
+        Quarantine quarantine = quarantine(disk, directories);
+        boolean mustVote = state == null && quarantine.reason() == null && needsEmptyVote(sid, source, members);
         boolean waits = source.recovery().exists() && !own.isSame(source.recovery()) && !mustVote;
         if (waits) {
-            file.write(new JoinedRecovery(source.recovery(), source.hasServedRecovery()));
+            long currentEpoch = epochs == null ? Math.max(0, quarantine.currentEpoch()) : epochs.current();
+            file.write(new JoinedRecovery(source.recovery(), source.hasServedRecovery()), currentEpoch);
         }
         List<Path> folders = effect == Effect.KEEPS_DATA ? List.of() : setDataAside(disk);
+        if (!mustVote && !quarantine.holdsSnapshot()) {
+            quarantine.write(REASON); // Under any list, an empty server now waits for data.
+        }
         writer.write(members);
         if (!waits) {
             file.delete();
         }
         return folders;
+    }
+
+    /** Once the survivor's offer has ended, a voter that every quorum needs gets the data only by electing another voter (hazard H19). */
+    private static boolean needsEmptyVote(long sid, HistoryReport source, Ensemble members) {
+        return source.hasServedRecovery() && !members.decidesWithout(sid) && !members.isQuorum(voter -> voter == sid);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.paddock.server.storage.recovery;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.zab.wire.RecordedVoters;
+import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -34,6 +35,15 @@ public final class VotersFile {
                     path + " is corrupt: " + e.getMessage()
                             + ". Copy it from the leader, or delete it if all servers have the same voters",
                     e);
+        }
+    }
+
+    /** Returns null also if the file is unreadable, because the commands that ask for this replace the file. */
+    RecoveryCutoff tryReadCutoff() {
+        try {
+            return read().cutoff();
+        } catch (IOException unreadable) {
+            return null;
         }
     }
 

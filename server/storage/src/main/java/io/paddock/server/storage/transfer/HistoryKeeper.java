@@ -230,7 +230,7 @@ public final class HistoryKeeper {
 
     private JoinedRecovery loadJoin() {
         try {
-            return joinFile.read();
+            return joinFile.read(epochAtStart);
         } catch (IOException e) {
             throw new StorageFailure("Cannot tell which recovery this server has joined: " + e.getMessage(), e);
         }
@@ -245,14 +245,14 @@ public final class HistoryKeeper {
         logThread.accept(log -> {
             beforeSmallFile.run();
             joined = new JoinedRecovery(recovery, false);
-            joinFile.write(joined);
+            joinFile.write(joined, epochs.stored().current());
             return log;
         });
     }
 
     /** A file that stayed would apply again to older data that an operator puts back. */
     private void endJoinAt(long acceptedEpoch) throws IOException {
-        if (joined.recovery().exists() && !joined.isPendingAt(acceptedEpoch)) {
+        if (!joined.isPendingAt(acceptedEpoch)) {
             joinFile.delete();
             joined = JoinedRecovery.NONE;
         }
@@ -278,7 +278,9 @@ public final class HistoryKeeper {
                 restored = false;
                 quarantine.liftIfRestored();
             }
-            endJoinAt(accepted);
+            if (joined.recovery().exists()) {
+                endJoinAt(accepted);
+            }
             answer.run();
             return log;
         });

@@ -20,10 +20,16 @@ class JoinFileTest {
 
     @Test
     void writingAndDeletingAreDurable() throws IOException {
-        file.write(JOINED);
-        assertThat(new JoinFile(disk.durableCopy(), Records.LOGS).read()).isEqualTo(JOINED);
+        file.write(JOINED, 7);
+        assertThat(new JoinFile(disk.durableCopy(), Records.LOGS).read(7)).isEqualTo(JOINED);
         file.delete();
-        assertThat(new JoinFile(disk.durableCopy(), Records.LOGS).read()).isEqualTo(JoinedRecovery.NONE);
+        assertThat(new JoinFile(disk.durableCopy(), Records.LOGS).read(7)).isEqualTo(JoinedRecovery.NONE);
+    }
+
+    @Test
+    void aLeaderUnderAnEarlierReleaseEndsTheJoin() throws IOException {
+        file.write(JOINED, 7);
+        assertThat(file.read(8)).isEqualTo(JoinedRecovery.NONE);
     }
 
     @Test
@@ -31,10 +37,10 @@ class JoinFileTest {
         Random random = new Random(1);
         Path path = Records.LOGS.resolve(JoinFile.NAME);
         for (int i = 0; i < 1_000; i++) {
-            file.write(JOINED);
+            file.write(JOINED, 7);
             disk.flip(path, random.nextLong(disk.size(path)), 1 + random.nextInt(255));
             try {
-                assertThat(file.read().recovery().exists()).isTrue();
+                assertThat(file.read(0).recovery().exists()).isTrue();
             } catch (IOException e) {
                 assertThat(e).hasMessageContainingAll(path + " is corrupt", "Repeat paddock recover --join");
             }

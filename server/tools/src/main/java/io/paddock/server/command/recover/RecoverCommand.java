@@ -79,7 +79,7 @@ public final class RecoverCommand implements Subcommand {
     @Option(names = "--join", description = "Take the member list of a recovered server.")
     boolean join;
 
-    @Option(names = "--discard", description = "With --join: give up another recovery's writes.")
+    @Option(names = "--discard", description = "With --join: give up writes that the source lacks.")
     boolean discard;
 
     @Option(names = "--apply", description = "Make the changes.")
@@ -268,7 +268,7 @@ public final class RecoverCommand implements Subcommand {
         boolean keepsData = effect == RecoveryJoin.Effect.KEEPS_DATA;
         terminal.println("This server joins " + target + (keepsData ? ". It will set any older data aside." : "."));
         if (!keepsData && data.state() != null) {
-            terminal.println(endOf(data.state()) + " It is from another recovery or restore, and is set aside.");
+            terminal.println(endOf(data.state()) + " It is set aside.");
             terminal.println("Writes that only this data has are lost. Its zxids and fencing tokens can recur.");
         } else if (data.state() != null && Zxid.epoch(data.state().lastZxid()) < epoch) {
             terminal.println(endOf(data.state()) + " It no longer votes. Writes that only this data has are lost.");
@@ -298,7 +298,8 @@ public final class RecoverCommand implements Subcommand {
 
     /** The highest epoch does not decide, because it may be that of an abandoned recovery. */
     private Member chooseSource(RecoveryJoin data, Terminal terminal) throws IOException, InterruptedException {
-        List<Member> candidates = servers.members(terminal).list().stream()
+        List<Member> all = servers.members(terminal).list();
+        List<Member> candidates = all.stream()
                 .filter(member ->
                         member.peer().history() != null && member.peer().members() != null)
                 .filter(member ->
@@ -312,7 +313,17 @@ public final class RecoverCommand implements Subcommand {
         if (chosen.isEmpty()) {
             throw new IOException("No recovered server responds. Start the survivor, and name it with --server.");
         }
-        RecoveryId recovery = recoveryOf(chosen.get(0));
+        Member first = chosen.get(0);
+        if (!servers.names(first)
+                && !first.report().hasLeader()
+                && all.stream()
+                        .anyMatch(member ->
+                                servers.names(member) && member.report().hasLeader())) {
+            throw new IOException("The named server is serving, and reports no recovery. To stay with it, stop "
+                    + first.name() + " and start this server. To join the recovery on " + first.name()
+                    + " instead, name that server with --server.");
+        }
+        RecoveryId recovery = recoveryOf(first);
         if (!chosen.stream().allMatch(member -> recoveryOf(member).isSame(recovery))) {
             throw new IOException("There are different recoveries on "
                     + chosen.stream().map(Member::name).toList() + ". Name only the server to join with --server.");

@@ -144,6 +144,29 @@ class RecoveryRunbookTest {
         assertThat(ensemble.server(1).ask("mntr")).doesNotContain("zk_second_ensemble_servers");
     }
 
+    @Test
+    void anEnsembleThatServesAgainKeepsItsWritesWhenTheSurvivorStartsLate() throws Exception {
+        for (long sid : ensemble.sids()) {
+            ensemble.server(sid).kill();
+        }
+        run(1, 0, "recover --voters 1,2,3 --apply");
+        ensemble.server(2).begin();
+        ensemble.server(3).begin();
+        awaitWrites();
+        ensemble.server(1).begin();
+        Eventually.eventually(
+                LIMIT, () -> assertThat(ensemble.server(1).log()).contains("has served since paddock recover ran"));
+
+        ensemble.server(2).stop();
+        assertThat(join(2, 1, 1, "")).contains("add --discard");
+        ensemble.server(2).begin();
+        awaitWrites();
+        ensemble.server(1).stop();
+        join(1, 2, 0, "");
+        ensemble.server(1).begin();
+        requireWritesOn(1);
+    }
+
     /** A write uses the session of its lock, so the tokens must rise with the sequence numbers. */
     private void competeForLock(String servers) {
         while (!clients.isShutdown()) {
