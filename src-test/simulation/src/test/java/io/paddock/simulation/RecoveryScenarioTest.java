@@ -678,6 +678,31 @@ class RecoveryScenarioTest {
         assertThat(peers).filteredOn(SimPeer::serves).containsExactly(stage.peer(1));
     }
 
+    /** Any two of the usual voters elect a leader, but only all three can end the list of six. Server 3 has the newest data. */
+    @Test
+    void votersThatTheRecordedListNeedsDoNotPauseInTurns() throws IOException {
+        for (int lateMs = 10_000; lateMs < 20_000; lateMs += 1_000) {
+            start(3, 3, 1);
+            peers.forEach(SimPeer::crash);
+            recover(3, List.of(1L, 2L, 3L, 4L, 5L, 6L));
+            for (SimPeer peer : peers) {
+                peer.edit(stage.peer(3).ensemble());
+            }
+            requireAllRecovered();
+            stage.peer(1).crash();
+            stage.peer(2).crash();
+            assertThat(disaster.tryLock(stage.leaderOf(3, 4, 5, 6))).isPositive();
+            peers.forEach(SimPeer::crash);
+            restartWith(Members.majority(3, 3), 1, 3);
+            stage.pass(lateMs);
+
+            restartWith(Members.majority(3, 3), 2);
+
+            stage.simulation().expect("L2", 4_000, stage.peer(3)::serves, "the usual voters have no leader");
+            disaster.requireRecovered(peers.subList(0, 3));
+        }
+    }
+
     /** The first attempt on server 3 has that epoch. Servers 1 and 2 serve the second. */
     private void recoverTwice(long abandonedEpoch) throws IOException {
         loseEnsemble();

@@ -41,6 +41,12 @@ class RecoverySeedsTest {
         runSeeds(true);
     }
 
+    /** Two of three voters elect the second best, which the recorded list does not accept. */
+    @Test
+    void aLeaderThatLacksARecordedVoterDoesNotUseUpThatVotersTurns() throws IOException {
+        run(971_983, true);
+    }
+
     private void runSeeds(boolean withMistakes) {
         long first = Long.getLong("recovery.seed", 1);
         Map<Long, Throwable> failures = new TreeMap<>();

@@ -54,6 +54,7 @@ public final class FastElection {
 
     private String ensembleText;
     private Predicate<Ensemble> isTrustedList = list -> false;
+    private Predicate<LongPredicate> canEstablish = followers -> true;
 
     private PeerState state = PeerState.LOOKING;
     /** Counts elections. Never goes back. */
@@ -128,6 +129,11 @@ public final class FastElection {
     /** This server may follow a leader with such a list, even if that list can decide without a quorum of its own list. */
     public void trustLists(Predicate<Ensemble> isTrusted) {
         isTrustedList = isTrusted;
+    }
+
+    /** A leader may need more followers than a quorum. One that keeps trying without them would use up the turns of a better candidate. */
+    public void requireFollowers(Predicate<LongPredicate> areEnough) {
+        canEstablish = areEnough;
     }
 
     private PeerRecord peer(long peerSid) {
@@ -612,7 +618,7 @@ public final class FastElection {
     }
 
     private boolean willBeFollowed() {
-        return deciders.isQuorum(this::followsUs)
+        return (deciders.isQuorum(this::followsUs) && canEstablish.test(this::backsUs))
                 || deciders.voters().stream().allMatch(voter -> backsUs(voter) || peer(voter).unreachable);
     }
 

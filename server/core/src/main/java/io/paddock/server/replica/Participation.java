@@ -117,6 +117,7 @@ public final class Participation {
         this.masters = new MasterSearch(self);
         this.fence = new RecoveryFence(self, newestAppliedMs);
         election.trustLists(self.voterGuard()::isRecorded);
+        election.requireFollowers(followers -> self.voterGuard().listThatDecidesWithout(followers) == null);
         this.withheldVote = new WithheldVote(self, election);
         this.nowMs = nowMs;
 

@@ -6,9 +6,9 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.history.VoterGuard;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.Random;
-import java.util.Set;
 
 /**
  * The pause before the next election, after this server has failed to lead or to follow (hazard H31). It grows with each failure. It is longest
@@ -24,6 +24,8 @@ public final class ElectionBackoff {
     private static final long PAUSE_MS_MAX = 2_000;
     /** Even half of it outlasts the pauses of the other servers, so that they meet without this one. */
     private static final long ELECTED_PAUSE_MS_MAX = 6_000;
+    /** Shorter than the time for which an election waits for a better vote. */
+    private static final long NEEDED_PAUSE_MS_MAX = 150;
     /** In units of {@link ZabOptions#joinSilenceMs}. It outlasts a voter that waits briefly for this server. */
     private static final int UNREACHED_PAUSE_SILENCES = 4;
     /** In a row: from here on an attempt is a single dial, and the pause after a quick failure a third of a second or more. */
@@ -37,6 +39,7 @@ public final class ElectionBackoff {
     /** How often this server was elected in vain since it last served. */
     private long failuresAsLeader;
 
+    private long lookingSinceMs;
     private long lookAtMs;
     /** Until then, this server stays out of elections while the other voters can elect a leader. */
     private long abstainUntilMs;
@@ -46,6 +49,7 @@ public final class ElectionBackoff {
         this.self = self;
         this.election = election;
         this.random = random;
+        this.lookingSinceMs = nowMs;
         this.lookAtMs = nowMs;
         this.abstainUntilMs = nowMs;
     }
@@ -55,6 +59,7 @@ public final class ElectionBackoff {
             failures = looking.failed() ? Math.min(failures + 1, 8) : 0;
             failuresAsLeader += last instanceof Establishing ? 1 : 0;
             long pauseMs = pauseMsAfter(last, nowMs);
+            lookingSinceMs = nowMs;
             lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
             abstainUntilMs = nowMs + abstentionMsAfter(last, nowMs);
         } else if (next.serves()) {
@@ -64,6 +69,9 @@ public final class ElectionBackoff {
     }
 
     public boolean isActive(long nowMs) {
+        if (isNeededForRecordedVoters()) {
+            return nowMs < Math.min(lookAtMs, lookingSinceMs + NEEDED_PAUSE_MS_MAX);
+        }
         return nowMs < lookAtMs || (nowMs < abstainUntilMs && othersCanElect());
     }
 
@@ -76,10 +84,22 @@ public final class ElectionBackoff {
     }
 
     private boolean othersCanElect() {
-        Set<Long> absent = election.absent();
-        return self.quorums()
-                .isQuorum(
-                        voter -> voter != self.sid() && !absent.contains(voter) && !election.hasReportedNoData(voter));
+        return self.quorums().isQuorum(this::isOtherAvailableVoter);
+    }
+
+    /** After a recovery, the others may be enough to elect a leader, but not to establish it (hazard H54). Pauses could then alternate for minutes. */
+    private boolean isNeededForRecordedVoters() {
+        VoterGuard guard = self.voterGuard();
+        return guard.listThatDecidesWithout(this::isOtherAvailableVoter) != null
+                && self.quorums().isVoter(self.sid())
+                && guard.listThatDecidesWithout(self.quorums()::isVoter) == null;
+    }
+
+    private boolean isOtherAvailableVoter(long sid) {
+        return sid != self.sid()
+                && self.quorums().isVoter(sid)
+                && !election.absent().contains(sid)
+                && !election.hasReportedNoData(sid);
     }
 
     private long abstentionMsAfter(EnsembleRole failed, long nowMs) {
