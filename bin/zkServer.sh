@@ -208,7 +208,7 @@ has_early_options_file() {
   [[ $early =~ $options_file || "$early $SERVER_JVMFLAGS $JVMFLAGS $_JAVA_OPTIONS" == *-XX:Flags=* ]]
 }
 
-# Sets compiler_flags, which halve the work of the JIT compiler (decision 0045). An operator's own file or inline command replaces them.
+# Sets compiler_flags, which reduce the work of the JIT compiler (decision 0045). An operator's own file or inline command replaces them.
 find_compiler_flags() {
   local file=$ZOO_LIB_DIR/compiler-commands.txt
   compiler_flags=()
