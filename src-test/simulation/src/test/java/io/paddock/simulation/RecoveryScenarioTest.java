@@ -15,6 +15,7 @@ import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.JoinFile;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.Discovering;
+import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.history.EpochMargin;
 import io.paddock.server.zab.wire.LeaderInfo;
@@ -206,12 +207,13 @@ class RecoveryScenarioTest {
         stage.boot(3);
 
         disaster.requireRecovered(peers.subList(1, 3));
-        assertThat(join(1, 2, false)).isTrue();
+        assertThat(join(1, 2, false)).isFalse();
+        assertThat(join(1, 2, true)).isTrue();
         requireAllRecovered();
     }
 
-    @Test
-    void aSurvivorDoesNotLeadItsCopiesWhileAServerWithoutALeaderRefuses() throws IOException {
+    /** Server 5 has a copy from survivor 4. Server 3 has served since the recovery. All are down. */
+    private void copyALateRecovery() throws IOException {
         start(3, 2, 1);
         stage.peer(4).crash();
         recover(4, List.of(3L, 4L, 5L));
@@ -223,9 +225,44 @@ class RecoveryScenarioTest {
         stage.await("the transfer", stage.peer(5)::restores);
         stage.await("the end of the transfer", () -> !stage.peer(5).restores());
         peers.forEach(SimPeer::crash);
+    }
+
+    @Test
+    void aSurvivorDoesNotLeadItsCopiesWhileAServerWithoutALeaderRefuses() throws IOException {
+        copyALateRecovery();
 
         requireNoLeaderAmong(3, 4);
         requireNoLeaderAmong(5);
+    }
+
+    @Test
+    void anElectedSurvivorResignsWhenARefusalArrives() throws IOException {
+        copyALateRecovery();
+        stage.boot(4, 5);
+        stage.await("the election", () -> stage.peer(4).replicaRole() instanceof Establishing);
+        stage.peer(5).crash();
+        stage.boot(3);
+        stage.await("the refusal", () -> !otherHistories(4).isEmpty());
+
+        assertThat(stage.peer(4).replicaRole()).isNotInstanceOf(Establishing.class);
+    }
+
+    /** Release 1.1.0 leaves no record. */
+    @Test
+    void aRepeatedRecoveryIsRefusedAlthoughTheFirstLeftNoCutoff() throws IOException {
+        loseEnsemble();
+        serveAfterRecovery();
+        for (String name : stage.peer(1).storage().files()) {
+            if (name.startsWith("paddock.voters")) {
+                stage.peer(1).storage().disk().delete(SimStorage.DIRECTORY.resolve(name));
+            }
+        }
+        stage.peer(1).storage().disk().forceDirectory(SimStorage.DIRECTORY);
+        disaster.recoverInVain(stage.peer(1), ALL, 20_000);
+        stage.boot(1);
+        stage.pass(5_000);
+
+        assertThat(peers).filteredOn(SimPeer::serves).containsExactly(stage.peer(2), stage.peer(3));
     }
 
     @Test

@@ -226,6 +226,9 @@ public final class Participation {
         } else if (received.needsResponse() && fence.refuses(from)) {
             send(from, fence.abstention());
         }
+        if (role instanceof Establishing elected && fence.offersSnapshot() && fence.isRefused(nowMs)) {
+            become(elected.resign("another server has served since paddock recover ran", world));
+        }
         Notification notification = received.notification();
         leaveSupersededHistory();
         if (notification.state() == PeerState.LOOKING) {

@@ -369,7 +369,8 @@ public final class Establishing implements EnsembleRole {
                         || promises.missing(nowMs).stream().anyMatch(refused::contains));
     }
 
-    private EnsembleRole resign(String why, EnsembleEffects effects) {
+    /** Closes the learners' connections, and returns the next role. */
+    public EnsembleRole resign(String why, EnsembleEffects effects) {
         List<Long> came = new ArrayList<>();
         learners.all().forEach(learner -> came.add(learner.sid()));
         learners.dropAll("this server is no longer the leader: " + why, effects);

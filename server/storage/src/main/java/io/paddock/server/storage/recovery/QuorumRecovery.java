@@ -149,7 +149,10 @@ public final class QuorumRecovery {
     /** Returns the folders with the previous files. */
     public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, MemberWriter writer)
             throws IOException {
-        RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(end.zxid(), nowMs);
+        // An unused recovery has raised the zxid without a write. If its record is missing, 0 gives up the fewest
+        // writes.
+        long lastWrite = previous.exists() && !previous.hasServed(end.epoch()) ? 0 : end.zxid();
+        RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(lastWrite, nowMs);
         Tree tree = state.tree();
         HistoryReplacement.endSessions(tree);
         tree.lastZxid(Zxid.of(epoch, 0));

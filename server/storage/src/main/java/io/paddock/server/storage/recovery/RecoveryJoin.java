@@ -37,7 +37,6 @@ public final class RecoveryJoin {
     private final boolean isWaiting;
     private final RecoveredState state;
     private final RecoveryId own;
-    private final RecoveryCutoff ownCutoff;
     private final EpochFiles.Epochs epochs;
 
     /** Loads the data as a start would. Pass a disk that discards changes. */
@@ -48,7 +47,6 @@ public final class RecoveryJoin {
         this.isWaiting = new JoinFile(disk, directories.snapshots()).exists();
         this.state = quarantined == null ? tryLoad(disk, directories, options) : null;
         this.own = state == null ? RecoveryId.NONE : RecoveryMark.recovery(state.tree());
-        this.ownCutoff = new VotersFile(disk, directories.snapshots(), own.fingerprint()).tryReadCutoff();
         this.epochs = state == null
                 ? null
                 : new EpochFiles(disk, directories.snapshots()).load(state.lastZxid(), own.epoch());
@@ -94,10 +92,7 @@ public final class RecoveryJoin {
         }
         long dataEpoch = Math.max(epochs.current(), Zxid.epoch(state.lastZxid()));
         boolean isUnused = own.exists() && !own.hasServed(dataEpoch) && own.sharesPastWith(theirs);
-        boolean hasSameWrites = ownCutoff != null && source.end().zxid() >= ownCutoff.zxid();
-        return isUnused && hasLeader && (theirs.exists() || hasSameWrites)
-                ? Effect.ABANDONS_RECOVERY
-                : Effect.DISCARDS_WRITES;
+        return isUnused && hasLeader && theirs.exists() ? Effect.ABANDONS_RECOVERY : Effect.DISCARDS_WRITES;
     }
 
     private boolean hasWritesAfter(RecoveryCutoff cutoff) {

@@ -162,7 +162,7 @@ class RecoveryRunbookTest {
         ensemble.server(2).begin();
         awaitWrites();
         ensemble.server(1).stop();
-        join(1, 2, 0, "");
+        join(1, 2, 0, " --discard");
         ensemble.server(1).begin();
         requireWritesOn(1);
     }
