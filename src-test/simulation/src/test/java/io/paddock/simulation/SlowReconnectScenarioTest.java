@@ -108,6 +108,31 @@ class SlowReconnectScenarioTest {
         clients.finish();
     }
 
+    /** The server keeps its role until the sync limit, but cannot apply the marker. */
+    @Test
+    void aServerThatIsCutOffClosesAConnectionThatAwaitsItsMarker() {
+        for (long sid : List.of(1L, 3L)) {
+            start(3, 0, Variant.USUAL);
+            ClientSession served = clients.connect(sid);
+            ClientSession client = clients.connect(2);
+            clients.hangDisks(2 * CONFIRMATION_MS, 1, 2, 3);
+            moveEarly(client, sid);
+            client.send(set(A));
+            stage.isolate(sid);
+            stage.await("the server is cut off", stage.peer(sid).replicaRole()::isCutOff);
+            stage.pass(200);
+            assertThat(stage.peer(sid).replica().holdsClients()).isFalse();
+            assertThat(client.isEstablished()).as("connected to server %d", sid).isFalse();
+            stage.mend();
+            stage.pass(STALL_MS);
+            clients.awaitAllServing();
+            clients.reconnect(client, 2);
+            client.send(new GetData(A, false));
+            clients.requireKept(served, client);
+            clients.finish();
+        }
+    }
+
     /** The marker is on no disk. The next leader commits the old connection's shorter multi, which has the same xid. */
     @Test
     void afterALostMarkerAnOldWriteIsNotTakenForTheNewOne() {
@@ -188,6 +213,43 @@ class SlowReconnectScenarioTest {
             }
         } while (!client.isIdle());
         clients.requireConnected(client);
+    }
+
+    /** Up to 2.6 s, the first marker commits during the client's backoff. From 3.8 s on, the second marker does, after a takeover. */
+    @Test
+    void aClientReadsAlthoughASlowMarkerCommitsBetweenItsAttempts() {
+        for (int fsyncMs : List.of(2_200, 2_400, 2_600, 3_800, 4_000)) {
+            start(3, 0, Variant.USUAL);
+            ClientSession client = clients.connect(1, 3_000);
+            stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(fsyncMs));
+            int attempts = 0;
+            do {
+                assertThat(++attempts)
+                        .as("attempts with fsyncs of %d ms", fsyncMs)
+                        .isLessThan(8);
+                client.abandon();
+                stage.pass(800);
+                client.connect(stage.peer(attempts % 3 + 1), 0);
+                client.send(new GetData(A, false));
+                stage.pass(1_000);
+                if (client.isEstablished()) {
+                    stage.pass(1_000);
+                }
+            } while (!client.isIdle());
+            clients.requireConnected(client);
+        }
+    }
+
+    @Test
+    void aSlowMarkerIsForgottenAfterASessionTimeout() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = clients.connect(1, 3_000);
+        clients.hangDisks(2_200, 1, 2, 3);
+        moveEarly(client, 2);
+        clients.pinging(client);
+        stage.pass(2_200 + 3_000);
+        clients.hangDisks(STALL_MS, 1, 2, 3);
+        moveEarly(client, 1);
     }
 
     @Test

@@ -103,18 +103,16 @@ final class ConnectionHold {
                 .removeIf(each -> each.isRevoked()
                         && !timeoutsMs.containsKey(each.sessionId())
                         && !locals.contains(each.sessionId()));
-        for (Attachment attachment : attachments.all()) {
-            // The next leader may lack the marker, and then nothing fences the older connections.
-            if (attachment.awaitsMarker()) {
-                attachments.close(attachment, CloseReason.UNKNOWN_OUTCOME);
-            }
-        }
         prepareForNewLeader(timeoutsMs);
     }
 
     private void prepareForNewLeader(Map<Long, Integer> timeoutsMs) {
         attachments.cancelResumptions();
         for (Attachment attachment : attachments.all()) {
+            // The next leader may lack the marker, and then nothing fences the older connections.
+            if (attachment.awaitsMarker()) {
+                attachments.close(attachment, CloseReason.UNKNOWN_OUTCOME);
+            }
             // A new leader knows only the logged timeout. The client must reconnect to get the longer one again.
             if (attachment.timeoutMs() > timeoutsMs.getOrDefault(attachment.sessionId(), Integer.MAX_VALUE)) {
                 attachments.close(attachment, CloseReason.SESSION_TIMEOUT);

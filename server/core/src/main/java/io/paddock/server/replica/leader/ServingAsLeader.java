@@ -64,7 +64,7 @@ public final class ServingAsLeader implements Serving {
             StepTime time) {
         this.leading = leading;
         this.sequencer = sequencer;
-        this.reconnects = new Reconnects(leading, sequencer);
+        this.reconnects = new Reconnects(leading, sequencer, time);
         this.attachments = attachments;
         this.requests = requests;
         this.committedSessions = committedSessions;
@@ -129,15 +129,15 @@ public final class ServingAsLeader implements Serving {
             leading.onSessionRefused(id);
             attachments.refuse(resumption, committedSessions.containsKey(id));
         } else if (usesMarkers()) {
-            fence(SyncRounds.HERE, id, true, token -> attachments.grant(resumption, token));
+            fence(SyncRounds.HERE, id, resumption.timeoutMs(), true, token -> attachments.grant(resumption, token));
         } else {
             leading.onSessionSync(id, SyncRounds.HERE, resumption, effects);
         }
     }
 
-    private void fence(long link, long id, boolean acceptsEarlyAnswer, LongConsumer answer) {
+    private void fence(long link, long id, int timeoutMs, boolean acceptsEarlyAnswer, LongConsumer answer) {
         // A server refuses a session that is not in its tree, such as a local session whose upgrade is uncommitted.
-        reconnects.fence(link, id, acceptsEarlyAnswer && committedSessions.containsKey(id), time.memberMs(), answer);
+        reconnects.fence(link, id, timeoutMs, acceptsEarlyAnswer && committedSessions.containsKey(id), answer);
     }
 
     @Override
@@ -239,7 +239,12 @@ public final class ServingAsLeader implements Serving {
             byte[] answer = new Revalidation.Answer(question.sessionId(), valid).toBytes();
             LongConsumer respond = zxid -> effects.send(link, QuorumPacket.of(PacketType.REVALIDATE, zxid, answer));
             if (valid && usesMarkers()) {
-                fence(link, question.sessionId(), packet.zxid() == Revalidation.ACCEPTS_EARLY_ANSWER, respond);
+                fence(
+                        link,
+                        question.sessionId(),
+                        question.timeoutMs(),
+                        packet.zxid() == Revalidation.ACCEPTS_EARLY_ANSWER,
+                        respond);
             } else {
                 reconnects.answerInOrder(link, () -> respond.accept(SessionMarker.NO_TOKEN));
             }
