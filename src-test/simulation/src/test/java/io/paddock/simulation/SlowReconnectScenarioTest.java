@@ -240,6 +240,26 @@ class SlowReconnectScenarioTest {
         }
     }
 
+    /** On idle disks, the write misses the marker's fsync. Two fsyncs take longer than the read timeout of 4 s, and one does not. */
+    @Test
+    void aClientWritesAlthoughTwoFsyncsTakeLongerThanItsReadTimeout() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = clients.connect(1, 6_000);
+        stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(2_400));
+        int attempts = 0;
+        do {
+            assertThat(++attempts).as("connect attempts").isLessThan(3);
+            client.abandon();
+            stage.pass(1_000);
+            client.connect(stage.peer(1), 0);
+            stage.await("the connect response", client::isEstablished);
+            stage.pass(50);
+            client.send(set(A));
+            stage.pass(4_000 - 50);
+        } while (!client.isIdle());
+        clients.requireConnected(client);
+    }
+
     @Test
     void aSlowMarkerIsForgottenAfterASessionTimeout() {
         start(3, 0, Variant.USUAL);

@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
  * connection has that marker as its token.
  *
  * <p>If a marker takes longer than the client's read timeout, the client has left before the commit. Another early answer would end in the same way, so
- * the session's next attempt gets none.
+ * the session's next attempt gets none. The same holds after a write that had to queue behind the marker, because it can take two fsyncs.
  *
  * <p>Owned by the replica thread.
  */
@@ -105,8 +105,9 @@ final class Reconnects {
 
     /** A write of the session is about to be proposed. A later connection must wait for its commit, so it needs a marker of its own. */
     void onWrite(long sessionId) {
-        if (!uncommitted.isEmpty()) {
-            uncommitted.remove(sessionId);
+        Reconnect reconnect = uncommitted.isEmpty() ? null : uncommitted.remove(sessionId);
+        if (reconnect != null && reconnect.early) {
+            slowUntilMs.put(sessionId, time.memberMs() + 2L * reconnect.timeoutMs);
         }
     }
 
