@@ -97,9 +97,11 @@ public final class AccessCommand implements Subcommand {
         } else {
             each().forEach(response -> printDecision(terminal, response));
         }
-        notes.forEach(note -> terminal.note("Note: " + note));
+        // A successful draft stays a valid policy if standard error ends up in the same file, as with "ssh -t".
+        String prefix = draft ? "# " : "";
+        notes.forEach(note -> terminal.note(prefix + "Note: " + note));
         warnings.forEach(terminal::warn);
-        advice.forEach(terminal::warn);
+        advice.forEach(warning -> terminal.note(prefix + "Warning: " + warning));
         // Clients may restore watches before they authenticate. A watch that stays without a grant has another action.
         boolean refuses = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
         return refuses || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;

@@ -71,7 +71,7 @@ class AccessTest {
         String draft = paddock("access --draft");
         assertThat(draft).startsWith("0 mode audit");
 
-        install(policyIn(draft).replace("audit", "enforce"), "policy: enforce", 0, 1);
+        install(draft.substring(2).replace("audit", "enforce"), "policy: enforce", 0, 1);
         assertThat(paddock("access")).startsWith("0 ").contains("allows everything");
         assertThat(paddock("access --explain write /é&1/x digest:ann ip:127.0.0.1"))
                 .startsWith("0 ")
@@ -133,7 +133,9 @@ class AccessTest {
             client.blocking().create(NewNode.persistent("/b"));
         }
 
-        assertThat(paddock("access --draft")).startsWith("0 ").contains("\nWarning: /apps does not exist");
+        assertThat(paddock("access --draft"))
+                .startsWith("0 ")
+                .containsSubsequence("\nend\n", "# Warning: /apps does not exist");
         assertThat(paddock("access")).startsWith("3 ").contains("allows everything", "/apps does not exist");
     }
 
