@@ -137,7 +137,7 @@ public final class TestServer implements AutoCloseable {
         return configuration;
     }
 
-    /** Members are told their numbers by a file. Those that have no folder get one for as long as they read it. */
+    /** A member reads its ID from the file myid. A member without a data directory gets a temporary one while it reads the file. */
     private Path prepareDirectory() throws IOException {
         Path directory = setup.directory();
         if (ensemble == null) {

@@ -75,7 +75,14 @@ class TestServerTest {
         }
         left.removeAll(before);
         assertThat(left).isEmpty();
-        assertThat(temporaryFolders()).isEqualTo(files);
+        // Other JVMs share the temporary directory, and have such folders for a moment.
+        Set<Path> added = new TreeSet<>(temporaryFolders());
+        added.removeAll(files);
+        for (int tries = 0; tries < 10_000 && !added.isEmpty(); tries++) {
+            LockSupport.parkNanos(1_000_000);
+            added.removeIf(Files::notExists);
+        }
+        assertThat(added).isEmpty();
     }
 
     private static Set<String> threads() {
