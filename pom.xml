@@ -59,6 +59,8 @@
     <excludedGroups>long,extended</excludedGroups>
     <!-- Two test JVMs at a time: most tests use one core, or wait. -->
     <forkCount>2</forkCount>
+    <!-- The default tier's JVMs end before the optimizing compiler pays off. The long tier runs the unit tests with it. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <!-- A pattern of further files that the linter skips. It matches none, except in the profile format-changed-files. -->
     <lint.unchanged>(?!)</lint.unchanged>
 
@@ -374,6 +376,10 @@
             <!-- The sources are compiled without module descriptors. -->
             <legacyMode>true</legacyMode>
             <failOnError>false</failOnError>
+            <additionalJOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+            </additionalJOptions>
           </configuration>
           <executions>
             <execution>
@@ -500,6 +506,7 @@
       </activation>
       <properties>
         <excludedGroups>extended</excludedGroups>
+        <argLine/>
       </properties>
     </profile>
     <profile>
