@@ -109,10 +109,11 @@ class Containers:
         )
 
     def destroy(self, *servers):
+        """Each container gets its own commands, so that one that is already gone cannot keep the others alive."""
         names = [f"{self._ns.name}-{server}" for server in servers]
-        volumes = [f"{name}-{volume}" for name in names for volume in ("data", "datalog")]
-        for command in (["kill", *names], ["rm", "-fv", *names], ["volume", "rm", *volumes]):
-            self._ns.sh(shlex.join([self.engine, *command]), check=False, cleanup=True)
+        for command in ("kill {0}", "rm -fv {0}", "volume rm {0}-data {0}-datalog"):
+            for name in names:
+                self._ns.sh(f"{self.engine} {command.format(name)}", check=False, cleanup=True)
 
     def adapt(self, script, server):
         """Puts this run's names into the manual's commands."""

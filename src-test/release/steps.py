@@ -217,7 +217,7 @@ STEPS = [
         "production-open",
         "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/production/check --mode open",
         ("src-test/production/", "src-test/clickhouse/", "docs/"),
-        programs=(("clickhouse-server", "clickhouse-server"),),
+        programs=(("clickhouse-server", "clickhouse-server"), ("node", "nodejs")),
         packages=PRODUCTION,
         root=True,
     ),

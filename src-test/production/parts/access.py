@@ -19,8 +19,10 @@ from results import Result
 PROGRAMS = manual.ROOT / "src-test/production/applications"
 ZOOKEEPER = manual.ROOT / "src-test/support/target/apache-3.9.5"
 CHDB = manual.ROOT / "src-test/clickhouse/target/chdb-3.4.0"
-CURATOR = Path.home() / ".m2/repository/org/apache/curator"
-GUAVA = Path.home() / ".m2/repository/com/google/guava"
+# The check runs as root. Maven ignores HOME, which has another value in GitHub's containers.
+MAVEN_REPOSITORY = Path("~root/.m2/repository").expanduser()
+CURATOR = MAVEN_REPOSITORY / "org/apache/curator"
+GUAVA = MAVEN_REPOSITORY / "com/google/guava"
 COMMANDS = {
     "curator": "java -Xmx128m -XX:+UseSerialGC $CLIENT_JVMFLAGS -cp '/tmp/jars/*' ~/CuratorApp.java $SERVERS",
     "kazoo": "/usr/bin/python3 -u ~/kazoo_app.py $SERVERS",
