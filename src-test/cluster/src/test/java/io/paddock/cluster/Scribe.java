@@ -46,10 +46,12 @@ public final class Scribe implements AutoCloseable {
     private static final long BATCH_PAUSE_NANOS = 30_000_000;
     private static final int READS_IN_FLIGHT = 500;
     private static final Duration READ_LIMIT = Duration.ofSeconds(90);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
     private final String prefix;
     private final Client client;
     private final FutureTask<Void> task;
+    private final Thread thread;
     private final List<String> acknowledged = Collections.synchronizedList(new ArrayList<>());
     private volatile boolean stopping;
 
@@ -78,7 +80,8 @@ public final class Scribe implements AutoCloseable {
             }
             return null;
         });
-        new Thread(task, "scribe " + prefix).start();
+        this.thread = new Thread(task, "scribe " + prefix);
+        thread.start();
     }
 
     /** Pipelines a create, a versioned write and a read for each znode of a batch, and repeats no request. */
@@ -220,9 +223,18 @@ public final class Scribe implements AutoCloseable {
         }
     }
 
+    /** Lets the writes in flight finish. If no server answers them in time, closing the client fails them. */
     @Override
     public void close() {
         stopping = true;
-        client.close();
+        try {
+            try (client) {
+                thread.join(STOP_LIMIT.toMillis());
+            }
+            thread.join(STOP_LIMIT.toMillis());
+            assertThat(thread.isAlive()).as("%s still runs", thread.getName()).isFalse();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
