@@ -77,15 +77,6 @@ final class GhostNode {
         return height <= other.height && other.ancestor(height) == this;
     }
 
-    /** The node on the way here with that zxid, or null. */
-    GhostNode find(long wanted) {
-        GhostNode node = this;
-        while (node != null && node.zxid > wanted) {
-            node = node.previous;
-        }
-        return node != null && node.zxid == wanted ? node : null;
-    }
-
     @Override
     public String toString() {
         return Zxid.toHex(zxid) + "#" + height;

@@ -27,16 +27,6 @@ final class Simulation {
     private final SimWorld world;
     private long steps;
 
-    Simulation(long seed, int voters, int observers, Trace.Told told) {
-        this(
-                seed,
-                Members.majority(voters, observers),
-                0,
-                Variant.USUAL,
-                ServerOptions.draw(new Luck(seed ^ 0x5eed)),
-                told);
-    }
-
     /** With options of one's own instead of drawn ones. */
     Simulation(long seed, int voters, int observers, ZabOptions zab, Trace.Told told) {
         this(seed, Members.majority(voters, observers), 0, Variant.USUAL, ServerOptions.of(zab), told);
@@ -101,10 +91,6 @@ final class Simulation {
 
     Agenda agenda() {
         return agenda;
-    }
-
-    long steps() {
-        return steps;
     }
 
     /** Starts random clients. Call it before the servers start. */

@@ -38,18 +38,6 @@ public final class RawPeer implements AutoCloseable {
             return new RawPeer(socket.accept());
         }
 
-        /** True if somebody has connected within this time. */
-        boolean isAskedWithin(int ms) throws IOException {
-            socket.setSoTimeout(ms);
-            try (Socket somebody = socket.accept()) {
-                return somebody.isConnected();
-            } catch (java.net.SocketTimeoutException nobody) {
-                return false;
-            } finally {
-                socket.setSoTimeout(LIMIT_MS);
-            }
-        }
-
         @Override
         public void close() throws IOException {
             socket.close();

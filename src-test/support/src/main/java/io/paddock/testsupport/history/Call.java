@@ -25,9 +25,4 @@ public sealed interface Call {
 
     /** The session ends, because its client says so or because it was not heard: its ephemerals are deleted. */
     record EndSession() implements Call {}
-
-    /** Whether it only looks. */
-    default boolean reads() {
-        return this instanceof Get;
-    }
 }

@@ -61,10 +61,6 @@ final class Typist implements AutoCloseable {
         return shell.awaitExit();
     }
 
-    Conversation shell() {
-        return shell;
-    }
-
     @Override
     public void close() {
         shell.close();
