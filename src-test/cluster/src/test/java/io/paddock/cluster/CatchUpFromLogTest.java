@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.NewNode;
+import io.paddock.testsupport.FileTree;
+import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -50,7 +50,7 @@ class CatchUpFromLogTest {
             ensemble.awaitServing(3, LIMIT);
             write(ensemble, "/later", KEPT + 100, 10);
             long leader = ensemble.leader();
-            String snapshots = snapshotsSent(ensemble, leader);
+            long snapshots = snapshotsSent(ensemble, leader);
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/s")) {
                 scribe.awaitMore(20, LIMIT);
                 ensemble.start(LIMIT);
@@ -69,10 +69,8 @@ class CatchUpFromLogTest {
     @Test
     @Tag("extended")
     void itIsSentALogThatIsLargerThanBothHeapsWhileClientsWrite() throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.of(
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
                 setup -> setup.jvm("-Xmx96m", "-XX:TieredStopAtLevel=1")
                         .beginsWithAQuorum()
                         .property("zookeeper.txnLogSizeLimitInKb", "16384")
@@ -91,7 +89,7 @@ class CatchUpFromLogTest {
                             .forEach(CompletableFuture::join);
                 }
             }
-            String snapshots = snapshotsSent(ensemble, 3);
+            long snapshots = snapshotsSent(ensemble, 3);
 
             try (Scribe scribe = new Scribe(ensemble.server(3).connectString(), "/s")) {
                 scribe.awaitMore(20, LIMIT);
@@ -110,11 +108,8 @@ class CatchUpFromLogTest {
         try (TestEnsemble ensemble = ensemble(Installation.paddock())) {
             leaveTheFirstBehind(ensemble);
             // Files.walk would fail if a snapshot in progress were renamed.
-            try (DirectoryStream<Path> logs =
-                    Files.newDirectoryStream(ensemble.directoryOf(3).resolve("data/version-2"), "log.*")) {
-                for (Path log : logs) {
-                    Files.delete(log);
-                }
+            for (Path log : FileTree.list(ensemble.dataOf(3), "log.*")) {
+                Files.delete(log);
             }
             ensemble.start(LIMIT);
             Contents.expectEqual(ensemble, List.of("/missed0"));
@@ -124,13 +119,8 @@ class CatchUpFromLogTest {
         }
     }
 
-    private static String snapshotsSent(TestEnsemble ensemble, long sid) throws IOException {
-        return ensemble.server(sid)
-                .ask("mntr")
-                .lines()
-                .filter(line -> line.startsWith("zk_snap_count"))
-                .findFirst()
-                .orElseThrow();
+    private static long snapshotsSent(TestEnsemble ensemble, long sid) throws IOException {
+        return FourLetterWord.metric(ensemble.server(sid).port(), "zk_snap_count");
     }
 
     private TestEnsemble ensemble(Installation first) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -37,12 +36,8 @@ class EnsembleFaultsTest {
 
     @BeforeEach
     void start() throws IOException {
-        Installation paddock = Installation.paddock();
-        ensemble = TestEnsemble.of(
-                directory,
-                List.of(paddock, paddock, paddock),
-                0,
-                setup -> setup.config("tickTime", "500").config("maxSessionTimeout", "40000"));
+        ensemble = TestEnsemble.ofThree(
+                directory, setup -> setup.config("tickTime", "500").config("maxSessionTimeout", "40000"));
         ensemble.start(LIMIT);
     }
 
@@ -56,9 +51,7 @@ class EnsembleFaultsTest {
         try (Scribe scribe = new Scribe(ensemble.connectString(), "/k")) {
             for (int round = 0; round < 2; round++) {
                 scribe.awaitMore(100, LIMIT);
-                for (long sid : ensemble.sids()) {
-                    ensemble.server(sid).kill();
-                }
+                ensemble.kill(ensemble.sids());
                 ensemble.start(LIMIT);
             }
             scribe.awaitMore(20, LIMIT);
@@ -187,10 +180,8 @@ class EnsembleFaultsTest {
                 .filter(sid -> "follower".equals(ensemble.mode(sid)))
                 .toList();
         long leader = ensemble.leader();
-        for (long sid : followers) {
-            ensemble.server(sid).kill();
-        }
-        Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(leader)).isNull());
+        ensemble.kill(followers);
+        ensemble.awaitMode(leader, null, LIMIT);
         ensemble.start(LIMIT);
         assertThat(ensemble.leader()).isPositive();
     }

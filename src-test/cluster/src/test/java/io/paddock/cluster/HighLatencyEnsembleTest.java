@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
-import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.TestEnsemble;
@@ -60,7 +59,7 @@ class HighLatencyEnsembleTest {
             try (Witnesses witnesses = new Witnesses(mixed ? each.subList(1, 3) : each, new Random(seed));
                     Scribe scribe = new Scribe(ensemble.connectString(), "/written")) {
                 scribe.awaitMore(WRITES, LIMIT);
-                long killed = awaitLeader(ensemble);
+                long killed = ensemble.awaitLeader(LIMIT);
                 ensemble.server(killed).kill();
                 scribe.awaitMore(WRITES, LIMIT);
                 ensemble.start(LIMIT);
@@ -84,15 +83,15 @@ class HighLatencyEnsembleTest {
     /** It has logged a write that nobody else gets. That is gone when it is back, and behind a restart. */
     private static void theLeaderIsCutOff(TestEnsemble ensemble, HighLatencyNetwork network, Scribe scribe)
             throws Exception {
-        long cut = awaitLeader(ensemble);
+        long cut = ensemble.awaitLeader(LIMIT);
         try (Client there = Client.open(ensemble.server(cut).connectString())) {
             there.blocking().sync("/");
             network.cutOff(cut, Duration.ofDays(1));
             assertThat(there.create(NewNode.persistent("/orphan"))).failsWithin(LIMIT);
-            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(cut)).isNull());
+            ensemble.awaitMode(cut, null, LIMIT);
             scribe.awaitMore(WRITES, LIMIT);
             network.cutOff(cut, Duration.ZERO);
-            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(cut)).isEqualTo("follower"));
+            ensemble.awaitMode(cut, "follower", LIMIT);
         }
         assertThat(ensemble.server(cut).log()).contains("the leader lacks the later transactions");
         ensemble.server(cut).kill();
@@ -100,13 +99,5 @@ class HighLatencyEnsembleTest {
         try (Client there = Client.open(ensemble.server(cut).connectString())) {
             assertThat(there.blocking().exists("/orphan")).isEmpty();
         }
-    }
-
-    private static long awaitLeader(TestEnsemble ensemble) {
-        return Eventually.eventually(LIMIT, () -> {
-            long leader = ensemble.leader();
-            assertThat(leader).as("the leader").isPositive();
-            return leader;
-        });
     }
 }

@@ -44,8 +44,7 @@ class KnownOutcomesTest {
 
     @Test
     void killsStopsAndARollingRestartLeaveNoOutcomeUnknown() throws Exception {
-        Installation paddock = Installation.paddock();
-        ensemble = TestEnsemble.of(directory, paddock, paddock, paddock);
+        ensemble = TestEnsemble.ofThree(directory);
         ensemble.start(LIMIT);
         startWriters(ensemble.connectString());
 

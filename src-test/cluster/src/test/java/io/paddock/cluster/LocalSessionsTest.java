@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
@@ -60,12 +61,6 @@ class LocalSessionsTest {
     }
 
     private static long globalSessions(TestEnsemble ensemble, long sid) throws Exception {
-        return ensemble.server(sid)
-                .ask("mntr")
-                .lines()
-                .filter(line -> line.startsWith("zk_global_sessions\t"))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf('\t') + 1)))
-                .findFirst()
-                .orElseThrow();
+        return FourLetterWord.metric(ensemble.server(sid).port(), "zk_global_sessions");
     }
 }

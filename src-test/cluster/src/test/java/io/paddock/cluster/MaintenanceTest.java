@@ -16,6 +16,8 @@ import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
@@ -25,7 +27,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -206,9 +207,7 @@ class MaintenanceTest {
             assertThat(leader()).isEqualTo(successor);
             awaitServing();
             for (RawClient client : everywhere) {
-                assertThat(client.call(Op.SET_DATA, Requests.setData("/", new byte[0], -1))
-                                .err())
-                        .isZero();
+                client.ok(Op.SET_DATA, Requests.setData("/", new byte[0], -1));
             }
         }
     }
@@ -319,7 +318,7 @@ class MaintenanceTest {
                     .isEqualTo(403);
             assertThat(post(1, command, "").status()).isEqualTo(403);
         }
-        assertThat(client.call(Op.EXISTS, Requests.read("/", false)).err()).isZero();
+        client.ok(Op.EXISTS, Requests.read("/", false));
     }
 
     @Test
@@ -374,21 +373,14 @@ class MaintenanceTest {
 
     /** Returns the exit code and the output. */
     private String script(int id, String flags, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Installation.repository()
-                        .resolve("server/target/paddock/bin/zkMember.sh")
-                        .toString(),
-                "--config",
-                folder.resolve("server" + id).toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().remove("JAVA_TOOL_OPTIONS");
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("PATH", Bash.searchPath());
-        builder.environment().put("ZOO_CLASS_ARCHIVE", "off");
-        builder.environment().put("CLIENT_JVMFLAGS", "-XX:TieredStopAtLevel=1 " + flags);
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.waitFor() + " " + output.strip();
+        Path file = Installation.repository().resolve("server/target/paddock/bin/zkMember.sh");
+        Program script = Program.of(file, "--config", folder.resolve("server" + id), arguments)
+                .env("JAVA_HOME", Program.JAVA_HOME)
+                .env("PATH", Bash.searchPath())
+                .env("ZOO_CLASS_ARCHIVE", "off")
+                .env("CLIENT_JVMFLAGS", "-XX:TieredStopAtLevel=1 " + flags);
+        script.builder().environment().remove("JAVA_TOOL_OPTIONS");
+        Outcome outcome = script.runMerged();
+        return outcome.exitCode() + " " + outcome.out().strip();
     }
 }

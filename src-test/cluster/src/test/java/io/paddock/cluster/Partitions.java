@@ -11,7 +11,6 @@ import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.network.FragileNetwork;
 import io.paddock.testsupport.network.ProxiedNetwork;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,9 +31,6 @@ final class Partitions {
     private static final Duration SHORT_SESSION = Duration.ofSeconds(3);
 
     private static final int WRITES = 20;
-
-    /** They live for some seconds: code that is compiled well would come too late. */
-    private static final String[] QUICK = {"-ea", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"};
 
     private final FragileNetwork network;
     private final TestEnsemble ensemble;
@@ -92,8 +88,8 @@ final class Partitions {
 
     /** The others elect another one, it stops serving, and follows when it is reached again. */
     private void theLeaderIsCutOff(Scribe scribe) throws Exception {
-        long old = awaitLeader();
-        cutOff(old);
+        long old = ensemble.awaitLeader(LIMIT);
+        network.isolate(old, ensemble.sids());
         Eventually.eventually(
                 LIMIT, () -> assertThat(ensemble.leader()).as("another leader").isNotIn(0L, old));
         awaitNotServing(old);
@@ -115,9 +111,10 @@ final class Partitions {
                             }
                         })
                         .open();
-                Client elsewhere = Client.open(ensemble.server(awaitLeader()).connectString())) {
+                Client elsewhere =
+                        Client.open(ensemble.server(ensemble.awaitLeader(LIMIT)).connectString())) {
             alone.blocking().create(NewNode.ephemeral("/lock"));
-            cutOff(cut);
+            network.isolate(cut, ensemble.sids());
             awaitNotServing(cut);
             scribe.awaitMore(WRITES, LIMIT);
             Eventually.eventually(
@@ -139,29 +136,12 @@ final class Partitions {
     /** It is heard by the leader, which it does not hear: it stops serving, and the others go on. */
     private void aFollowerHearsNothing(Scribe scribe) throws Exception {
         long deaf = aFollower();
-        network.silence(awaitLeader(), deaf);
+        network.silence(ensemble.awaitLeader(LIMIT), deaf);
         awaitNotServing(deaf);
         scribe.awaitMore(WRITES, LIMIT);
         network.heal();
         awaitFollowing(deaf);
         scribe.awaitMore(WRITES, LIMIT);
-    }
-
-    private void cutOff(long sid) throws IOException {
-        for (long other : ensemble.sids()) {
-            if (other != sid) {
-                network.silence(sid, other);
-                network.silence(other, sid);
-            }
-        }
-    }
-
-    private long awaitLeader() {
-        return Eventually.eventually(LIMIT, () -> {
-            long leader = ensemble.leader();
-            assertThat(leader).as("the leader").isPositive();
-            return leader;
-        });
     }
 
     private long aFollower() {

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
-import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +25,7 @@ class QuarantineTest {
 
     @Test
     void aMemberWithADamagedLogGetsItsDataFromTheOthersAndKeepsTheDamagedFiles() throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);
             long follower = ensemble.leader() == 1 ? 2 : 1;
             try (Client client = Client.open(ensemble.server(follower).connectString())) {
@@ -63,10 +61,8 @@ class QuarantineTest {
     }
 
     private static List<Path> files(Path below, String prefix) throws Exception {
-        try (Stream<Path> all = Files.walk(below)) {
-            return all.filter(file -> file.getFileName().toString().startsWith(prefix) && Files.isRegularFile(file))
-                    .sorted()
-                    .toList();
-        }
+        return FileTree.walk(below).stream()
+                .filter(file -> file.getFileName().toString().startsWith(prefix) && Files.isRegularFile(file))
+                .toList();
     }
 }

@@ -8,12 +8,9 @@ import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.SessionState;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,16 +26,15 @@ class ReadOnlyModeTest {
 
     @Test
     void theLastMemberIsReadUntilOthersComeBack() throws Exception {
-        List<Installation> three = Collections.nCopies(3, Installation.paddock());
         try (TestEnsemble ensemble =
-                TestEnsemble.of(directory, three, 0, setup -> setup.property("readonlymode.enabled", "true"))) {
+                TestEnsemble.ofThree(directory, setup -> setup.property("readonlymode.enabled", "true"))) {
             ensemble.start(LIMIT);
             try (Client writer = Client.open(ensemble.server(1).connectString())) {
                 writer.blocking().create(NewNode.persistent("/kept").data("by all"));
             }
             ensemble.server(2).kill();
             ensemble.server(3).kill();
-            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(1)).isEqualTo("read-only"));
+            ensemble.awaitMode(1, "read-only", LIMIT);
             assertThat(ensemble.server(1).ask("isro")).isEqualTo("ro");
             try (Client reader = Client.builder(ensemble.server(1).connectString())
                     .allowReadOnly()

@@ -43,8 +43,7 @@ class ReconnectingClientsTest {
 
     @Test
     void soDoesEachMemberWhereverTheyHadAsked() throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);
             comeBack(List.of(ensemble.server(1), ensemble.server(2), ensemble.server(3)), true);
         }

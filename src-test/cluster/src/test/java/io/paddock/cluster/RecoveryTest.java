@@ -59,7 +59,7 @@ class RecoveryTest {
             Eventually.eventually(LIMIT, () -> assertThat(ensemble.leader()).isPositive());
             scribe.awaitMore(20, LIMIT);
             ensemble.server(leader).goOn();
-            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(leader)).isEqualTo("follower"));
+            ensemble.awaitMode(leader, "follower", LIMIT);
             scribe.awaitMore(20, LIMIT);
             Contents.expectEqual(ensemble, scribe.finish());
         }
@@ -75,7 +75,7 @@ class RecoveryTest {
             ensemble.server(3).hang();
             scribe.awaitMore(20, LIMIT);
             ensemble.server(3).goOn();
-            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(3)).isEqualTo("follower"));
+            ensemble.awaitMode(3, "follower", LIMIT);
             scribe.awaitMore(20, LIMIT);
             Contents.expectEqual(ensemble, scribe.finish());
         }

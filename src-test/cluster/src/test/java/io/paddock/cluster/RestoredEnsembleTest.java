@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.ClassArchives;
+import io.paddock.testsupport.FileTree;
+import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
@@ -13,11 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,9 +34,8 @@ class RestoredEnsembleTest {
 
     @Test
     void aLostMajorityComesBackAsItWasBeforeTheMistake() throws Exception {
-        Installation paddock = Installation.paddock();
         Path backups = directory.resolve("backups");
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);
             long follower = ensemble.leader() == 1 ? 2 : 1;
             Map<String, Znode> wanted;
@@ -48,7 +47,7 @@ class RestoredEnsembleTest {
                 }
                 backup(ensemble, follower, "take", backups);
                 wanted = Contents.of(ensemble, follower);
-                zxid = lastZxid(ensemble, follower);
+                zxid = FourLetterWord.srvr(ensemble.server(follower).port(), "Zxid");
                 for (int i = 0; i < NODES; i++) {
                     client.blocking().delete("/app/n" + i, -1);
                 }
@@ -59,7 +58,7 @@ class RestoredEnsembleTest {
             for (long sid : ensemble.sids()) {
                 ensemble.server(sid).kill();
                 if (sid != follower) {
-                    empty(ensemble.directoryOf(sid).resolve("data/version-2"));
+                    empty(ensemble.dataOf(sid));
                 }
             }
             for (long sid : ensemble.sids()) {
@@ -80,47 +79,17 @@ class RestoredEnsembleTest {
 
     /** What {@code zkBackup.sh} runs. */
     private void backup(TestEnsemble ensemble, long sid, Object... words) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                Installation.paddock().classPathArgument(),
-                "io.paddock.server.command.PaddockMain",
-                "backup"));
-        command.addAll(1, ClassArchives.ofServer(Installation.paddock()));
-        Stream.of(words).map(Object::toString).forEach(command::add);
-        Path output = Files.createTempFile(directory, "backup", ".out");
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment()
-                .put(
-                        "PADDOCK_CONFIG",
-                        ensemble.directoryOf(sid).resolve("zoo.cfg").toString());
-        Process process = builder.redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
-    }
-
-    private static String lastZxid(TestEnsemble ensemble, long sid) throws IOException {
-        return ensemble.server(sid)
-                .ask("srvr")
-                .lines()
-                .filter(line -> line.startsWith("Zxid: "))
-                .findFirst()
-                .orElseThrow()
-                .substring(6);
+        Installation paddock = Installation.paddock();
+        List<String> options = List.of("-XX:TieredStopAtLevel=1", "-cp", paddock.classPathArgument());
+        Program.java(ClassArchives.ofServer(paddock), options, "io.paddock.server.command.PaddockMain", "backup", words)
+                .env("PADDOCK_CONFIG", ensemble.directoryOf(sid).resolve("zoo.cfg"))
+                .within(LIMIT)
+                .succeed();
     }
 
     private static void empty(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Files.delete(file);
-            }
+        for (Path file : FileTree.files(folder)) {
+            Files.delete(file);
         }
     }
 }

@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,8 +35,7 @@ class RunbooksTest {
 
     @BeforeEach
     void writeAndRestart() throws Exception {
-        ensemble = TestEnsemble.of(
-                directory, Collections.nCopies(3, Installation.paddock()), 0, setup -> setup.shortLived());
+        ensemble = TestEnsemble.ofThree(directory, setup -> setup.shortLived());
         ensemble.start(LIMIT);
         create("/first");
         stopAll();
@@ -61,8 +56,8 @@ class RunbooksTest {
     @Test
     void dataAreServedBesideOldEpochFiles() throws Exception {
         for (long sid : ensemble.sids()) {
-            Files.writeString(data(sid).resolve("acceptedEpoch"), "0");
-            Files.writeString(data(sid).resolve("currentEpoch"), "0");
+            Files.writeString(ensemble.dataOf(sid).resolve("acceptedEpoch"), "0");
+            Files.writeString(ensemble.dataOf(sid).resolve("currentEpoch"), "0");
         }
 
         ensemble.start(LIMIT);
@@ -116,15 +111,7 @@ class RunbooksTest {
         ensemble.server(last).stop();
     }
 
-    private Path data(long sid) {
-        return ensemble.directoryOf(sid).resolve("data/version-2");
-    }
-
     private List<Path> files(long sid, String glob) throws IOException {
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(data(sid), glob)) {
-            return StreamSupport.stream(found.spliterator(), false)
-                    .sorted(Comparator.naturalOrder())
-                    .toList();
-        }
+        return FileTree.list(ensemble.dataOf(sid), glob);
     }
 }

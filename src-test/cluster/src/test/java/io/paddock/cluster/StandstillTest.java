@@ -10,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +35,9 @@ class StandstillTest {
         })) {
             ensemble.server(1).begin();
             ensemble.server(2).begin();
-            await(() -> srvr(ensemble, 2).contains("server 1 has a different configuration: server.4="));
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(srvr(ensemble, 2)).contains("server 1 has a different configuration: server.4="));
             Eventually.eventually(
                     LIMIT,
                     () -> assertThat(srvr(ensemble, 2))
@@ -45,22 +45,18 @@ class StandstillTest {
                                     "This ZooKeeper instance is not currently serving requests\nIt has had no leading server for ")
                             .doesNotContain("leader", "follower")
                             .contains("The two could form separate quorums", "the voters [3]"));
-            Eventually.eventually(
-                    LIMIT,
-                    () -> assertThat(ensemble.server(2).log())
-                            .contains(
-                                    "Ensemble configuration differs between servers: server 1 has a different configuration"));
+            ensemble.server(2)
+                    .awaitLog(
+                            LIMIT,
+                            "Ensemble configuration differs between servers: server 1 has a different configuration");
         }
     }
 
     /** It would give its data to everybody if it won the next election. */
     @Test
     void aServerWithDataOfALaterEpochThanTheOthersFollowEnds() throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
-                List.of(paddock, paddock, paddock),
-                0,
                 setup -> setup.config("tickTime", "200")
                         .config("initLimit", "10")
                         .config("syncLimit", "20"))) {
@@ -71,8 +67,7 @@ class StandstillTest {
             String epoch = Files.readString(ensemble.directoryOf(leader).resolve("data/version-2/currentEpoch"));
             ensemble.server(given).stop();
             for (String file : List.of("currentEpoch", "acceptedEpoch")) {
-                Files.writeString(
-                        ensemble.directoryOf(given).resolve("data/version-2").resolve(file), "99");
+                Files.writeString(ensemble.dataOf(given).resolve(file), "99");
             }
             ensemble.server(given).begin();
             ensemble.server(given).awaitExit();
@@ -110,14 +105,6 @@ class StandstillTest {
             return FourLetterWord.ask(ensemble.server(sid).port(), "srvr");
         } catch (java.io.IOException notThere) {
             return "";
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            LockSupport.parkNanos(20_000_000);
         }
     }
 }

@@ -6,7 +6,6 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.common.Stat;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,11 +45,8 @@ class StartOrderTest {
     /** All on the same data, so that from the second order on there is something to agree about. */
     @Test
     void inWhateverOrderTheFirstTwoServeAndTheThirdJoinsThem() throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
-                List.of(paddock, paddock, paddock),
-                0,
                 setup -> setup.config("tickTime", String.valueOf(TICK_MS))
                         .config("initLimit", String.valueOf(INIT_LIMIT))
                         .config("maxSessionTimeout", "40000")

@@ -7,7 +7,6 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +24,7 @@ class ThreeServersTest {
 
     @Test
     void oneLeadsAndAllShowWhatWasWrittenAtAny() throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);
             long leader = ensemble.leader();
             assertThat(leader).isPositive();
@@ -50,8 +48,7 @@ class ThreeServersTest {
 
     @Test
     void whatWasWrittenIsThereAfterTheLeaderWasKilled() throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);
             try (Client client = Client.open(ensemble.connectString())) {
                 created(client, "/before");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.common.wire.WireInput;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.NodeStat;
 import io.paddock.testsupport.Op;
@@ -61,8 +62,7 @@ class DamagedDataTest {
                 for (JsonNode node : fixture.nodes()) {
                     assertServed(client, node);
                 }
-                Reply reply = client.call(Op.CREATE, Requests.create("/written", new byte[0], 0));
-                assertThat(reply.err()).isZero();
+                Reply reply = client.ok(Op.CREATE, Requests.create("/written", new byte[0], 0));
                 assertThat(reply.zxid()).as("behind the new session").isEqualTo(fixture.lastZxid() + 2);
             }
             if (!fixture.name().startsWith("snapshot-")) {
@@ -139,12 +139,10 @@ class DamagedDataTest {
 
     private static Map<String, Integer> contents(Path directory) throws IOException {
         Map<String, Integer> contents = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (!file.endsWith("paddock.lock")) {
-                    contents.put(
-                            directory.relativize(file).toString(), java.util.Arrays.hashCode(Files.readAllBytes(file)));
-                }
+        for (Path file : FileTree.files(directory)) {
+            if (!file.endsWith("paddock.lock")) {
+                contents.put(
+                        directory.relativize(file).toString(), java.util.Arrays.hashCode(Files.readAllBytes(file)));
             }
         }
         return contents;

@@ -2,6 +2,7 @@ package io.paddock.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,17 +62,7 @@ record DataFixture(String name, Path folder, JsonNode manifest) {
     }
 
     void copyDataTo(Path target) throws IOException {
-        try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
-            for (Path file : files.toList()) {
-                Path copy =
-                        target.resolve(folder.resolve("data").relativize(file).toString());
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-            }
-        }
+        FileTree.copy(folder.resolve("data"), target);
     }
 
     @Override

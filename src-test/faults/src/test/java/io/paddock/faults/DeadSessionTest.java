@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.wire.WireInput;
 import io.paddock.testing.TestServer;
 import io.paddock.testing.TestSetup;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
-import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,10 +40,8 @@ class DeadSessionTest {
                 .as("the removal is on disk before anybody is served")
                 .satisfies(snapshot -> assertThat(Files.readAllBytes(snapshot)).isNotEqualTo(old));
         try (RawClient client = RawClient.session(server.port())) {
-            assertThat(client.call(Op.CREATE, Requests.create("/orphan", new byte[] {1, 2}, 0))
-                            .err())
-                    .isZero();
-            copy(data, killed); // What a kill at this moment leaves.
+            client.ok(Op.CREATE, Requests.create("/orphan", new byte[] {1, 2}, 0));
+            FileTree.copy(data, killed); // What a kill at this moment leaves.
         }
         server.close();
         assertKept(killed);
@@ -57,19 +53,10 @@ class DeadSessionTest {
     private void assertKept(Path data) throws Exception {
         TestServer server = TestServer.start(new TestSetup().directory(data));
         try (RawClient client = RawClient.session(server.port())) {
-            Reply reply = client.call(Op.GET_DATA, Requests.read("/orphan", false));
-            assertThat(reply.err()).isZero();
-            WireInput in = reply.in();
+            WireInput in =
+                    client.ok(Op.GET_DATA, Requests.read("/orphan", false)).in();
             assertThat(in.buffer()).containsExactly(1, 2);
         }
         server.close();
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-        }
     }
 }

@@ -4,6 +4,7 @@ import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -134,10 +134,8 @@ class DiskFillTest {
                 leak.moveTo(ensemble.server(1).port());
             }
             ensemble.server(wiped).kill();
-            try (Stream<Path> files = Files.list(disk(wiped).directory().resolve("version-2"))) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
+            for (Path file : FileTree.list(disk(wiped).directory().resolve("version-2"))) {
+                Files.delete(file);
             }
             if (thirdFillsFirst) {
                 assertThat(wiped).isEqualTo(3);
@@ -155,7 +153,7 @@ class DiskFillTest {
         try (TestEnsemble ensemble = ensemble(SMALL_MB, SMALL_MB / 3, SMALL_MB);
                 DiskLeak leak = new DiskLeak(ensemble.server(3).port(), 10_000)) {
             fill(leak);
-            eventually(SOON, () -> assertThat(ensemble.mode(2)).isNull());
+            ensemble.awaitMode(2, null, SOON);
             assertThat(ensemble.server(2).log()).contains(LEFT_THE_QUORUM);
             assertRecovers(leak, servers(ensemble));
         }
@@ -217,12 +215,11 @@ class DiskFillTest {
                         ensemble(small == 1 ? SMALL_MB : LARGE_MB, LARGE_MB, small == 3 ? SMALL_MB : LARGE_MB);
                 DiskLeak leak = new DiskLeak(ensemble.server(2).port(), 10_000)) {
             assertThat(leak.grow(2 * SMALL_MB * MB)).as("a write was refused").isFalse();
-            eventually(
-                    SOON,
-                    () -> assertThat(ensemble.server(small).log())
-                            .contains(
-                                    "No disk space for the leader's transactions",
-                                    "this server's disk has no space for it"));
+            ensemble.server(small)
+                    .awaitLog(
+                            SOON,
+                            "No disk space for the leader's transactions",
+                            "this server's disk has no space for it");
             assertThat(ensemble.leader()).isNotEqualTo(small);
             assertRecovers(leak, servers(ensemble));
         }

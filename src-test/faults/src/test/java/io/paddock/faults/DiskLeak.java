@@ -38,22 +38,17 @@ final class DiskLeak implements AutoCloseable {
         this.window = Math.min(500, (20 << 20) / Math.max(1, valueBytes));
         try (RawClient lock = RawClient.open(port)) {
             holder = lock.connect(Requests.connectNew(SESSION_TIMEOUT_MS));
-            assertThat(lock.call(Op.CREATE, Requests.create("/lock", new byte[0], EPHEMERAL))
-                            .err())
-                    .isZero();
+            lock.ok(Op.CREATE, Requests.create("/lock", new byte[0], EPHEMERAL));
         }
-        client = RawClient.open(port);
-        client.connect(Requests.connectNew(SESSION_TIMEOUT_MS));
-        assertThat(client.call(Op.CREATE, Requests.create("/leak", value, 0)).err())
-                .isZero();
+        client = RawClient.session(port, SESSION_TIMEOUT_MS);
+        client.ok(Op.CREATE, Requests.create("/leak", value, 0));
     }
 
     /** Continues on another server, with a new session for the writes. The lock keeps its session. */
     void moveTo(int otherPort) throws IOException {
         client.close();
         port = otherPort;
-        client = RawClient.open(port);
-        client.connect(Requests.connectNew(SESSION_TIMEOUT_MS));
+        client = RawClient.session(port, SESSION_TIMEOUT_MS);
     }
 
     /** Creates znodes until one is refused, or until that many bytes of values are sent. Returns whether one was refused. */
@@ -95,7 +90,7 @@ final class DiskLeak implements AutoCloseable {
             assertThat(pipeline(Op.DELETE, i -> Requests.delete("/leak/n" + (first + i), -1)))
                     .isSubsetOf(0, ErrorCode.NO_NODE.code());
         }
-        assertThat(client.call(Op.DELETE, Requests.delete("/leak", -1)).err()).isZero();
+        client.ok(Op.DELETE, Requests.delete("/leak", -1));
     }
 
     /** Returns the error of a create by a new session. The znode is gone afterwards. */
@@ -111,8 +106,7 @@ final class DiskLeak implements AutoCloseable {
     void assertLockIsHeld() throws IOException {
         try (RawClient lock = RawClient.resume(port, holder, 0)) {
             assertThat(lock.session().id()).isEqualTo(holder.id());
-            assertThat(lock.call(Op.EXISTS, Requests.read("/lock", false)).err())
-                    .isZero();
+            lock.ok(Op.EXISTS, Requests.read("/lock", false));
         }
     }
 

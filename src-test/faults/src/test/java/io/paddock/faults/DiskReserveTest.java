@@ -66,8 +66,7 @@ class DiskReserveTest {
         }
         server.kill();
         try (RawClient client = RawClient.session(port(start(configuration("data"), disk)))) {
-            assertThat(client.call(Op.EXISTS, Requests.read("/lock", false)).err())
-                    .isZero();
+            client.ok(Op.EXISTS, Requests.read("/lock", false));
             assertThat(client.call(Op.EXISTS, Requests.read("/leak", false)).err())
                     .isNotZero();
         }
@@ -175,8 +174,7 @@ class DiskReserveTest {
         }
         EmbeddedServer full = servers.get(leader);
         int absent = (leader + 1) % 3;
-        try (RawClient client = RawClient.open(port(servers.get((leader + 2) % 3)))) {
-            client.connect(Requests.connectNew(DiskLeak.SESSION_TIMEOUT_MS));
+        try (RawClient client = RawClient.session(port(servers.get((leader + 2) % 3)), DiskLeak.SESSION_TIMEOUT_MS)) {
             servers.get(absent).kill();
             long filledNanos = System.nanoTime();
             disks.get(leader).fillUpTo(MB);

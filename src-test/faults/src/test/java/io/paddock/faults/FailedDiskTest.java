@@ -67,7 +67,7 @@ class FailedDiskTest {
         EmbeddedServer next = start();
         try (RawClient client = RawClient.resume(next.clientAddress().getPort(), session, 0)) {
             assertThat(client.session().id()).isEqualTo(session.id());
-            assertThat(client.call(Op.EXISTS, Requests.read("/a", false)).err()).isZero();
+            client.ok(Op.EXISTS, Requests.read("/a", false));
             assertThat(client.call(Op.EXISTS, Requests.read("/b", false)).err())
                     .as("was it written before it was not forced? Nobody was told either way")
                     .isIn(fault == Change.WRITE ? List.of(-101) : List.of(0, -101));

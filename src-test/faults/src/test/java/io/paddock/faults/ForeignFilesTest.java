@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.paddock.faults.workload.Workload;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,8 +86,6 @@ class ForeignFilesTest {
     }
 
     private static List<Path> files(Path data) throws IOException {
-        try (Stream<Path> all = Files.list(data.resolve("version-2"))) {
-            return all.toList();
-        }
+        return FileTree.list(data.resolve("version-2"));
     }
 }

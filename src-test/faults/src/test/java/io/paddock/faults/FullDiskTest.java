@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.paddock.faults.workload.Workload;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,20 +117,13 @@ class FullDiskTest {
             workload.resume();
             try (RawClient client = RawClient.session(server.port())) {
                 disk.fillUpTo(300 << 10);
-                assertThat(client.call(Op.CREATE, Requests.create("/w9", new byte[500_000], 0))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/w9", new byte[500_000], 0));
                 workload.begin();
-                eventually(
-                        SOON,
-                        () -> assertThat(server.log())
-                                .contains("Cannot write snapshot 0x", ": No space left on device. No data is lost"));
+                server.awaitLog(SOON, "Cannot write snapshot 0x", ": No space left on device. No data is lost");
                 workload.awaitAcknowledged(200);
-                try (Stream<Path> files = Files.list(disk.directory().resolve("data/version-2"))) {
-                    assertThat(files.map(file -> file.getFileName().toString()))
-                            .filteredOn(name -> !name.startsWith("unfinished-"))
-                            .containsExactlyInAnyOrder("snapshot.0", "paddock.lock");
-                }
+                assertThat(FileTree.names(disk.directory().resolve("data/version-2")))
+                        .filteredOn(name -> !name.startsWith("unfinished-"))
+                        .containsExactlyInAnyOrder("snapshot.0", "paddock.lock");
                 // Count first: three snapshots fill the disk again, and autopurge keeps all three.
                 int taken = server.log().split("Snapshot taken").length;
                 disk.clear();
@@ -138,17 +131,15 @@ class FullDiskTest {
                         SOON,
                         () -> assertThat(server.log().split("Snapshot taken")).hasSizeGreaterThan(taken));
                 workload.expectEnd();
-                assertThat(client.call(Op.DELETE, Requests.delete("/w9", -1)).err())
-                        .isZero();
+                client.ok(Op.DELETE, Requests.delete("/w9", -1));
             }
             server.kill();
             workload.join();
             server.start();
             workload.resume();
             Printed.by(server).hasNoStackTrace();
-            try (Stream<Path> files = Files.list(disk.directory().resolve("data/version-2"))) {
-                assertThat(files.map(file -> file.getFileName().toString())).hasSizeGreaterThan(2);
-            }
+            assertThat(FileTree.names(disk.directory().resolve("data/version-2")))
+                    .hasSizeGreaterThan(2);
         }
     }
 

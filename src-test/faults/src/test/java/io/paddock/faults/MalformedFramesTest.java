@@ -119,15 +119,13 @@ class MalformedFramesTest {
         try (RawClient client = session()) {
             int overhead = Requests.frame(0, Op.CREATE, Requests.create("/longest", new byte[0], 0)).length;
             byte[] data = new byte[FRAME_BYTES_MAX - overhead];
-            Reply reply = client.call(Op.CREATE, Requests.create("/longest", data, 0));
-            assertThat(reply.err()).isZero();
+            Reply reply = client.ok(Op.CREATE, Requests.create("/longest", data, 0));
             zxidsTaken++;
             assertThat(client.call(Op.GET_DATA, Requests.read("/longest", false))
                             .body())
                     .as("a reply may be longer than a request")
                     .hasSize(4 + data.length + 68);
-            assertThat(client.call(Op.DELETE, Requests.delete("/longest", -1)).err())
-                    .isZero();
+            client.ok(Op.DELETE, Requests.delete("/longest", -1));
             zxidsTaken++;
         }
     }
@@ -262,8 +260,7 @@ class MalformedFramesTest {
 
     @Test
     void aFrameThatNeverEndsDoesNotKeepASessionAlive() throws IOException {
-        RawClient client = RawClient.open(server.port());
-        client.connect(Requests.connectNew(SESSION_MS_MIN));
+        RawClient client = RawClient.session(server.port(), SESSION_MS_MIN);
         zxidsTaken++;
         byte[] frame = Requests.frame(1, Op.CREATE, Requests.create("/never", null, 0));
         client.sendRaw(ByteBuffer.allocate(4 + frame.length - 1)
@@ -322,8 +319,7 @@ class MalformedFramesTest {
     }
 
     private RawClient session() throws IOException {
-        RawClient client = RawClient.open(server.port());
-        client.connect(Requests.connectNew(SESSION_MS_MAX));
+        RawClient client = RawClient.session(server.port(), SESSION_MS_MAX);
         zxidsTaken++;
         return client;
     }
@@ -335,11 +331,6 @@ class MalformedFramesTest {
     }
 
     private static int connections() throws IOException {
-        return FourLetterWord.ask(server.port(), "srvr")
-                .lines()
-                .filter(line -> line.startsWith("Connections: "))
-                .mapToInt(line -> Integer.parseInt(line.substring("Connections: ".length())))
-                .findFirst()
-                .orElseThrow();
+        return Integer.parseInt(FourLetterWord.srvr(server.port(), "Connections"));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Machine;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -16,9 +17,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,9 +64,7 @@ class OpenFilesLimitTest {
             Path logs = setup.dataDir().resolve("version-2");
             int logsBefore = LogFile.list(new FileDisk(), logs).size();
             for (int i = 0; LogFile.list(new FileDisk(), logs).size() < logsBefore + 2; i++) {
-                assertThat(client.call(Op.CREATE, Requests.create("/n" + i, new byte[0], 0))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/n" + i, new byte[0], 0));
             }
             eventually(SOON, () -> assertThat(get(metricsPort, "/livez")).contains(" 200 "));
             assertThat(server.log()).doesNotContain("ERROR", "Cannot accept", "Exception");
@@ -116,12 +113,8 @@ class OpenFilesLimitTest {
     }
 
     private static String get(int port, String path) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(RawClient.TIMEOUT_MS);
-            String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        }
+        String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+        return Http.raw(port, request, Duration.ofMillis(RawClient.TIMEOUT_MS));
     }
 
     @AfterEach

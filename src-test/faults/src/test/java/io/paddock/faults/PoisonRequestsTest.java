@@ -85,7 +85,7 @@ class PoisonRequestsTest {
             long zxid;
             try (OtherClient last = OtherClient.of(server.port());
                     RawClient client = RawClient.session(server.port())) {
-                ok(client, Op.CREATE_TTL, Requests.createTtl("/ttl-kept", X, AclEntry.OPEN, 5, 0xff_ffff_ffffL));
+                client.ok(Op.CREATE_TTL, Requests.createTtl("/ttl-kept", X, AclEntry.OPEN, 5, 0xff_ffff_ffffL));
                 zxid = last.zxid();
             }
             first.kill();
@@ -96,7 +96,7 @@ class PoisonRequestsTest {
                 assertThat(client.zxid())
                         .as("the session and the create of this client")
                         .isEqualTo(zxid + 2);
-                ok(client.client(), Op.EXISTS, Requests.read("/ttl-kept", false));
+                client.client().ok(Op.EXISTS, Requests.read("/ttl-kept", false));
                 assertThat(client.client()
                                 .call(Op.CREATE_TTL, Requests.createTtl("/s1", X, AclEntry.OPEN, 0, -1))
                                 .err())
@@ -147,18 +147,18 @@ class PoisonRequestsTest {
             19, 3
             """)
     void theTypeOfTheRequestMakesTheKindAndNotItsFlags(int type, int flags) throws IOException {
-        Reply created = ok(client, type, Requests.create("/kind-" + type + "-" + flags, X, flags));
+        Reply created = client.ok(type, Requests.create("/kind-" + type + "-" + flags, X, flags));
         String path = created.in().string();
-        Reply exists = ok(client, Op.EXISTS, Requests.read(path, false));
+        Reply exists = client.ok(Op.EXISTS, Requests.read(path, false));
         assertThat(NodeStat.read(exists.in()).ephemeralOwner()).isZero();
-        ok(client, Op.CREATE, Requests.create(path + "/child", X, 0));
+        client.ok(Op.CREATE, Requests.create(path + "/child", X, 0));
     }
 
     @Test
     void onlyServersDeleteContainers() throws IOException {
-        ok(client, Op.CREATE, Requests.create("/s4", X, 0));
+        client.ok(Op.CREATE, Requests.create("/s4", X, 0));
         unimplementedAndClosed(Op.DELETE_CONTAINER, Requests.path("/s4"));
-        ok(other.client(), Op.EXISTS, Requests.read("/s4", false));
+        other.client().ok(Op.EXISTS, Requests.read("/s4", false));
     }
 
     @Test
@@ -169,11 +169,11 @@ class PoisonRequestsTest {
     @Test
     void limitsOfTheQuotaRootAreAnOrdinaryZnode() throws IOException {
         String limits = "/zookeeper/quota/zookeeper_limits";
-        ok(client, Op.CREATE, Requests.create(limits, X, 0));
-        ok(client, Op.SET_DATA, Requests.setData(limits, null, -1));
-        ok(client, Op.CREATE, Requests.create("/zookeeper/quota/zookeeper_stats", X, 0));
-        ok(client, Op.CREATE, Requests.create("/s5", X, 0));
-        ok(client, Op.DELETE, Requests.delete(limits, -1));
+        client.ok(Op.CREATE, Requests.create(limits, X, 0));
+        client.ok(Op.SET_DATA, Requests.setData(limits, null, -1));
+        client.ok(Op.CREATE, Requests.create("/zookeeper/quota/zookeeper_stats", X, 0));
+        client.ok(Op.CREATE, Requests.create("/s5", X, 0));
+        client.ok(Op.DELETE, Requests.delete(limits, -1));
     }
 
     @ParameterizedTest
@@ -183,19 +183,19 @@ class PoisonRequestsTest {
         byte[] data = text.equals("null") ? null : utf8(text);
         String top = "/s13-" + Integer.toHexString(text.hashCode());
         String quota = "/zookeeper/quota" + top;
-        ok(client, Op.CREATE, Requests.create(top, X, 0));
-        ok(client, Op.CREATE, Requests.create(quota, X, 0));
-        ok(client, Op.CREATE, Requests.create(quota + "/zookeeper_limits", data, 0));
-        ok(client, Op.CREATE, Requests.create(quota + "/zookeeper_stats", data, 0));
-        ok(client, Op.CREATE, Requests.create(top + "/a", X, 0));
-        ok(client, Op.SET_DATA, Requests.setData(quota + "/zookeeper_stats", data, -1));
-        ok(client, Op.SET_DATA, Requests.setData(quota + "/zookeeper_limits", data, -1));
-        ok(client, Op.SET_DATA, Requests.setData(top + "/a", utf8("xyz"), -1));
-        ok(client, Op.DELETE, Requests.delete(top + "/a", -1));
-        ok(client, Op.DELETE, Requests.delete(quota + "/zookeeper_stats", -1));
-        ok(client, Op.CREATE, Requests.create(top + "/b", X, 0));
-        ok(client, Op.DELETE, Requests.delete(quota + "/zookeeper_limits", -1));
-        ok(client, Op.CREATE, Requests.create(top + "/c", X, 0));
+        client.ok(Op.CREATE, Requests.create(top, X, 0));
+        client.ok(Op.CREATE, Requests.create(quota, X, 0));
+        client.ok(Op.CREATE, Requests.create(quota + "/zookeeper_limits", data, 0));
+        client.ok(Op.CREATE, Requests.create(quota + "/zookeeper_stats", data, 0));
+        client.ok(Op.CREATE, Requests.create(top + "/a", X, 0));
+        client.ok(Op.SET_DATA, Requests.setData(quota + "/zookeeper_stats", data, -1));
+        client.ok(Op.SET_DATA, Requests.setData(quota + "/zookeeper_limits", data, -1));
+        client.ok(Op.SET_DATA, Requests.setData(top + "/a", utf8("xyz"), -1));
+        client.ok(Op.DELETE, Requests.delete(top + "/a", -1));
+        client.ok(Op.DELETE, Requests.delete(quota + "/zookeeper_stats", -1));
+        client.ok(Op.CREATE, Requests.create(top + "/b", X, 0));
+        client.ok(Op.DELETE, Requests.delete(quota + "/zookeeper_limits", -1));
+        client.ok(Op.CREATE, Requests.create(top + "/c", X, 0));
     }
 
     @Test
@@ -212,7 +212,7 @@ class PoisonRequestsTest {
                 thief.awaitEnd();
             }
         }
-        ok(client, Op.EXISTS, Requests.read("/", false));
+        client.ok(Op.EXISTS, Requests.read("/", false));
     }
 
     @ParameterizedTest
@@ -224,7 +224,7 @@ class PoisonRequestsTest {
             assertThat(reply.err()).isEqualTo(MARSHALLING_ERROR);
             assertThat(reply.zxid()).isEqualTo(++before);
         }
-        assertThat(ok(client, Op.SET_DATA, Requests.setData("/", X, -1)).zxid()).isEqualTo(before + 1);
+        assertThat(client.ok(Op.SET_DATA, Requests.setData("/", X, -1)).zxid()).isEqualTo(before + 1);
     }
 
     @Test
@@ -239,7 +239,7 @@ class PoisonRequestsTest {
         for (int type : List.of(Op.EXISTS, Op.GET_DATA, Op.GET_CHILDREN, Op.GET_CHILDREN2)) {
             refused(MARSHALLING_ERROR, type, Requests.read(null, true));
         }
-        ok(client, Op.SYNC, Requests.path(null));
+        client.ok(Op.SYNC, Requests.path(null));
     }
 
     /** The longest closeSession record that servers of the original can read back is some 2 MB (hazard H46). */
@@ -262,7 +262,7 @@ class PoisonRequestsTest {
         assertThat(refused).isPositive();
         assertThat(accepted).isBetween(2000, 2090);
         long nodes = children("/");
-        ok(client, Op.CLOSE_SESSION, Requests.EMPTY);
+        client.ok(Op.CLOSE_SESSION, Requests.EMPTY);
         client.awaitEnd();
         assertThat(children("/")).isEqualTo(nodes - accepted);
     }
@@ -285,8 +285,7 @@ class PoisonRequestsTest {
         assertThat(reply.err()).isIn(BAD_ARGUMENTS, INVALID_ACL);
         refused(reply.err(), Op.SET_ACL, Requests.setAcl("/", acl, -1));
         Part part = new Part(Op.CREATE, Requests.create("/acl-", X, acl.subList(0, 1500), 2));
-        Reply multi = client.call(Op.MULTI, Requests.multi(List.of(part, part, part, part)));
-        assertThat(multi.err()).isZero();
+        Reply multi = client.ok(Op.MULTI, Requests.multi(List.of(part, part, part, part)));
         WireInput results = multi.in();
         assertThat(results.int32()).as("the type of the first result: an error").isEqualTo(-1);
     }
@@ -296,7 +295,7 @@ class PoisonRequestsTest {
         Part read = new Part(Op.GET_DATA, Requests.read("/", false));
         Part write = new Part(Op.CREATE, Requests.create("/multi", X, 0));
         long zxid = other.zxid();
-        assertThat(ok(client, Op.MULTI, Requests.multi(List.of())).zxid()).isEqualTo(zxid + 1);
+        assertThat(client.ok(Op.MULTI, Requests.multi(List.of())).zxid()).isEqualTo(zxid + 1);
         refused(MARSHALLING_ERROR, Op.MULTI, Requests.multi(List.of(write, read)));
         refused(MARSHALLING_ERROR, Op.MULTI_READ, Requests.multi(List.of(read, write)));
         refused(
@@ -321,9 +320,9 @@ class PoisonRequestsTest {
                 path.append("/d");
                 parts.add(new Part(Op.CREATE, Requests.create(path.toString(), null, 0)));
             }
-            assertThat(ok(client, Op.MULTI, Requests.multi(parts)).in().int32()).isEqualTo(Op.CREATE);
+            assertThat(client.ok(Op.MULTI, Requests.multi(parts)).in().int32()).isEqualTo(Op.CREATE);
         }
-        assertThat(ok(client, Op.GET_ALL_CHILDREN_NUMBER, Requests.path("/d"))
+        assertThat(client.ok(Op.GET_ALL_CHILDREN_NUMBER, Requests.path("/d"))
                         .in()
                         .int32())
                 .isEqualTo(depth - 1);
@@ -372,16 +371,11 @@ class PoisonRequestsTest {
     }
 
     private int children(String path) throws IOException {
-        return ok(other.client(), Op.GET_CHILDREN, Requests.read(path, false))
+        return other.client()
+                .ok(Op.GET_CHILDREN, Requests.read(path, false))
                 .in()
                 .vector(WireInput::string)
                 .size();
-    }
-
-    private static Reply ok(RawClient client, int type, Body body) throws IOException {
-        Reply reply = client.call(type, body);
-        assertThat(reply.err()).as("error of type %d", type).isZero();
-        return reply;
     }
 
     private static byte[] utf8(String text) {

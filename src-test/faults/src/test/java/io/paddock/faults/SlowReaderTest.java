@@ -70,8 +70,7 @@ class SlowReaderTest {
             Requests.Part part = new Requests.Part(Op.GET_DATA, Requests.read("/big", false));
             greedy.send(Op.MULTI_READ, Requests.multi(Collections.nCopies(40_000, part)));
             assertThat(greedy.receiveReply().err()).isEqualTo(ErrorCode.MARSHALLING_ERROR.code());
-            assertThat(greedy.call(Op.EXISTS, Requests.read("/big", false)).err())
-                    .isZero();
+            greedy.ok(Op.EXISTS, Requests.read("/big", false));
             other.isServed();
             assertThat(Printed.by(server).errors()).isEmpty();
         }
@@ -88,8 +87,7 @@ class SlowReaderTest {
                 for (int i = 0; i < watchers; i++) {
                     RawClient watcher = RawClient.session(server.port());
                     deaf.add(watcher);
-                    Reply added = watcher.call(Op.ADD_WATCH, Requests.pathAndNumber("/", PERSISTENT_RECURSIVE));
-                    assertThat(added.err()).isZero();
+                    Reply added = watcher.ok(Op.ADD_WATCH, Requests.pathAndNumber("/", PERSISTENT_RECURSIVE));
                 }
                 other.client().call(Op.CREATE, Requests.create(path, new byte[0], 0));
                 for (int i = 0; i < 500; i++) {
@@ -142,8 +140,7 @@ class SlowReaderTest {
      * each call: a connection with 4,096 unanswered pings is read no further.
      */
     private static void outlive(String path, int port, RawClient other, RawClient pinging) throws IOException {
-        try (RawClient silent = RawClient.open(port)) {
-            silent.connect(Requests.connectNew(1));
+        try (RawClient silent = RawClient.session(port, 1)) {
             silent.call(Op.CREATE, Requests.create(path, new byte[0], EPHEMERAL));
             eventually(Duration.ofSeconds(20), () -> {
                 pinging.send(Op.PING, Requests.EMPTY);

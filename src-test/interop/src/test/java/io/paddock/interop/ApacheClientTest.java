@@ -286,8 +286,7 @@ class ApacheClientTest {
         int timeoutMs = 4 * TICK_MS;
         try (ConnectedClient watching = new ConnectedClient(server)) {
             Events events = new Events();
-            RawClient silent = RawClient.open(server.port());
-            silent.connect(Requests.connectNew(timeoutMs));
+            RawClient silent = RawClient.session(server.port(), timeoutMs);
             silent.call(Op.CREATE, Requests.create("/silent", null, 1));
             watching.zk().exists("/silent", events);
             long from = System.nanoTime();

@@ -104,16 +104,16 @@ class DataDirectoryTest {
         List<AclEntry> acl = List.of(AclEntry.digest(AclEntry.ALL, "\ud83d\udc34", "hay"));
         try (ServerProcess theirs = start(Installation.apache(), snapCount)) {
             try (RawClient client = superUser(theirs)) {
-                ok(client, Op.CREATE, Requests.create("/horse", null, acl, 0));
+                client.ok(Op.CREATE, Requests.create("/horse", null, acl, 0));
                 for (int i = 0; i < 20; i++) {
-                    ok(client, Op.SET_DATA, Requests.setData("/horse", utf8("more"), -1));
+                    client.ok(Op.SET_DATA, Requests.setData("/horse", utf8("more"), -1));
                 }
             }
             theirs.stop();
         }
         try (ServerProcess ours = start(Installation.underTest(), snapCount);
                 RawClient client = superUser(ours)) {
-            assertThat(ok(client, Op.GET_ACL, Requests.path("/horse")).in().vector(AclEntry::read))
+            assertThat(client.ok(Op.GET_ACL, Requests.path("/horse")).in().vector(AclEntry::read))
                     .isEqualTo(acl);
         }
     }
@@ -122,40 +122,37 @@ class DataDirectoryTest {
     private static RawClient.Session write(ServerProcess server, int turn, RawClient.Session owner) throws IOException {
         String top = "/turn" + turn;
         try (RawClient client = superUser(server)) {
-            ok(client, Op.CREATE, Requests.create(top, utf8("data of " + top), 0));
-            ok(client, Op.CREATE2, Requests.create(top + "/null", null, 0));
-            ok(client, Op.CREATE, Requests.create(top + "/empty", new byte[0], 0));
-            ok(client, Op.CREATE, Requests.create(top + "/ä ö \u65e5", utf8("names beyond ASCII"), 0));
-            ok(client, Op.CREATE, Requests.create(top + "/large", new byte[300_000], 0));
-            ok(client, Op.CREATE_CONTAINER, Requests.create(top + "/container", utf8("c"), 4));
-            ok(client, Op.CREATE, Requests.create(top + "/container/child", null, 0));
-            ok(client, Op.CREATE_TTL, Requests.createTtl(top + "/ttl", utf8("t"), AclEntry.OPEN, 5, 0xffffffffffL));
-            ok(client, Op.CREATE_TTL, Requests.createTtl(top + "/ttl-", utf8("t"), AclEntry.OPEN, 6, 3_600_000));
+            client.ok(Op.CREATE, Requests.create(top, utf8("data of " + top), 0));
+            client.ok(Op.CREATE2, Requests.create(top + "/null", null, 0));
+            client.ok(Op.CREATE, Requests.create(top + "/empty", new byte[0], 0));
+            client.ok(Op.CREATE, Requests.create(top + "/ä ö \u65e5", utf8("names beyond ASCII"), 0));
+            client.ok(Op.CREATE, Requests.create(top + "/large", new byte[300_000], 0));
+            client.ok(Op.CREATE_CONTAINER, Requests.create(top + "/container", utf8("c"), 4));
+            client.ok(Op.CREATE, Requests.create(top + "/container/child", null, 0));
+            client.ok(Op.CREATE_TTL, Requests.createTtl(top + "/ttl", utf8("t"), AclEntry.OPEN, 5, 0xffffffffffL));
+            client.ok(Op.CREATE_TTL, Requests.createTtl(top + "/ttl-", utf8("t"), AclEntry.OPEN, 6, 3_600_000));
             List<AclEntry> acl = List.of(
                     AclEntry.digest(AclEntry.ALL, "bob", "pw"),
                     new AclEntry(1, "world", "anyone"),
                     new AclEntry(4, "ip", "10.0.0.0/8"));
-            ok(client, Op.CREATE, Requests.create(top + "/acl", null, acl, 0));
-            ok(client, Op.CREATE, Requests.create(top + "/acl-again", null, acl, 0));
-            ok(client, Op.SET_ACL, Requests.setAcl(top + "/empty", List.of(new AclEntry(1, "world", "anyone")), 0));
-            ok(client, Op.CREATE, Requests.create("/zookeeper/quota" + top, null, 0));
-            ok(
-                    client,
+            client.ok(Op.CREATE, Requests.create(top + "/acl", null, acl, 0));
+            client.ok(Op.CREATE, Requests.create(top + "/acl-again", null, acl, 0));
+            client.ok(Op.SET_ACL, Requests.setAcl(top + "/empty", List.of(new AclEntry(1, "world", "anyone")), 0));
+            client.ok(Op.CREATE, Requests.create("/zookeeper/quota" + top, null, 0));
+            client.ok(
                     Op.CREATE,
                     Requests.create("/zookeeper/quota" + top + "/zookeeper_limits", utf8("count=1000,bytes=-1"), 0));
-            ok(
-                    client,
+            client.ok(
                     Op.CREATE,
                     Requests.create("/zookeeper/quota" + top + "/zookeeper_stats", utf8("count=0,bytes=0"), 0));
             for (int i = 0; i < 30; i++) {
-                ok(client, Op.CREATE, Requests.create(top + "/s-", utf8("x" + i), 2));
-                ok(client, Op.SET_DATA, Requests.setData(top, utf8("version " + i), i));
+                client.ok(Op.CREATE, Requests.create(top + "/s-", utf8("x" + i), 2));
+                client.ok(Op.SET_DATA, Requests.setData(top, utf8("version " + i), i));
             }
-            ok(client, Op.DELETE, Requests.delete(top + "/null", 0));
+            client.ok(Op.DELETE, Requests.delete(top + "/null", 0));
             Reply failed = client.call(Op.DELETE, Requests.delete(top + "/null", 0));
             assertThat(failed.err()).isEqualTo(-101);
-            ok(
-                    client,
+            client.ok(
                     Op.MULTI,
                     Requests.multi(List.of(
                             new Part(Op.CHECK, Requests.pathAndNumber(top, 30)),
@@ -167,16 +164,15 @@ class DataDirectoryTest {
                             new Part(Op.SET_DATA, Requests.setData(top + "/multi", utf8("mm"), 0)),
                             new Part(Op.CREATE, Requests.create(top + "/multi/s", null, 2)),
                             new Part(Op.DELETE, Requests.delete(top + "/multi/c", -1)))));
-            ok(
-                    client,
+            client.ok(
                     Op.MULTI,
                     Requests.multi(List.of(
                             new Part(Op.CREATE, Requests.create(top + "/never", null, 0)),
                             new Part(Op.CHECK, Requests.pathAndNumber(top, 7)))));
         }
         try (RawClient closing = RawClient.session(server.port())) {
-            ok(closing, Op.CREATE, Requests.create(top + "/closed", null, 1));
-            ok(closing, Op.CLOSE_SESSION, Requests.EMPTY);
+            closing.ok(Op.CREATE, Requests.create(top + "/closed", null, 1));
+            closing.ok(Op.CLOSE_SESSION, Requests.EMPTY);
         }
         RawClient client = owner == null ? RawClient.open(server.port()) : null;
         if (owner == null) {
@@ -185,8 +181,8 @@ class DataDirectoryTest {
             client = RawClient.resume(server.port(), owner, 0);
         }
         try (RawClient ephemerals = client) {
-            ok(ephemerals, Op.CREATE, Requests.create(top + "/mine", utf8("e"), 1));
-            ok(ephemerals, Op.CREATE, Requests.create(top + "/mine-", utf8("e"), 3));
+            ephemerals.ok(Op.CREATE, Requests.create(top + "/mine", utf8("e"), 1));
+            ephemerals.ok(Op.CREATE, Requests.create(top + "/mine-", utf8("e"), 3));
             return ephemerals.session();
         }
     }
@@ -195,7 +191,7 @@ class DataDirectoryTest {
     private static void resume(RawClient.Session session, ServerProcess server, int turns) throws IOException {
         try (RawClient client = RawClient.resume(server.port(), session, 0)) {
             assertThat(client.session().id()).as("the session lives").isEqualTo(session.id());
-            List<String> mine = ok(client, Op.GET_EPHEMERALS, Requests.path("/"))
+            List<String> mine = client.ok(Op.GET_EPHEMERALS, Requests.path("/"))
                     .in()
                     .vector(io.paddock.common.wire.WireInput::string);
             assertThat(mine).hasSize(2 * turns);
@@ -209,21 +205,15 @@ class DataDirectoryTest {
     private static Map<String, Znode> dump(ServerProcess server) throws IOException {
         try (RawClient client = superUser(server)) {
             Map<String, Znode> dump = TreeDump.of(client, "/");
-            ok(client, Op.CLOSE_SESSION, Requests.EMPTY);
+            client.ok(Op.CLOSE_SESSION, Requests.EMPTY);
             return dump;
         }
     }
 
     private static RawClient superUser(ServerProcess server) throws IOException {
         RawClient client = RawClient.session(server.port());
-        ok(client, Op.AUTH, Requests.auth("digest", utf8(SUPER)));
+        client.ok(Op.AUTH, Requests.auth("digest", utf8(SUPER)));
         return client;
-    }
-
-    private static Reply ok(RawClient client, int type, Requests.Body body) throws IOException {
-        Reply reply = client.call(type, body);
-        assertThat(reply.err()).as("error of operation %d", type).isZero();
-        return reply;
     }
 
     private ServerProcess start(Installation installation, int snapCount) throws IOException {

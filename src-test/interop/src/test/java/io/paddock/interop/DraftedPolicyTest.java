@@ -10,6 +10,7 @@ import io.paddock.server.admin.policy.PolicyStatus;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
@@ -248,16 +249,10 @@ class DraftedPolicyTest {
         Path script = Installation.repository().resolve("server/target/paddock/bin/paddock");
         List<String> command = new ArrayList<>(List.of(arguments.split(" ", -1)));
         command.addAll(1, List.of("--server", server.connectString()));
-        command.addAll(0, List.of(Bash.executable().toString(), script.toString()));
-        Path errors = folder.resolve("errors");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(errors.toFile());
-        builder.environment().put("ZOO_AUTH", "digest super:power");
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor())
-                .as("%s%s", output, Files.readString(errors))
-                .isEqualTo(exitCode);
-        return output;
+        return Program.of(Bash.executable(), script, command)
+                .env("ZOO_AUTH", "digest super:power")
+                .env("JAVA_HOME", Program.JAVA_HOME)
+                .run()
+                .expectExit(exitCode);
     }
 }

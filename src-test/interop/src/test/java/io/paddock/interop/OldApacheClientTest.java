@@ -3,15 +3,14 @@ package io.paddock.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,28 +50,11 @@ class OldApacheClientTest {
      * Java 14. A hosts file that knows this odd name makes it work with any Java.
      */
     private List<String> run(int port) throws IOException, InterruptedException, URISyntaxException {
-        Path classes = Path.of(OldClientProgram.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
+        Path classes = Program.classPathOf(OldClientProgram.class);
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost/<unresolved> localhost\n");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-Djdk.net.hosts.file=" + hosts,
-                        "-cp",
-                        classes + ":" + Installation.oldApache().classPathArgument(),
-                        OldClientProgram.class.getName(),
-                        "localhost:" + port)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            return output.lines().toList();
-        } finally {
-            process.destroyForcibly();
-        }
+        String classPath = classes + ":" + Installation.oldApache().classPathArgument();
+        List<String> options = List.of("-Xmx128m", "-Djdk.net.hosts.file=" + hosts, "-cp", classPath);
+        Program client = Program.java(options, OldClientProgram.class.getName(), "localhost:" + port);
+        return client.run().out().lines().toList();
     }
 }

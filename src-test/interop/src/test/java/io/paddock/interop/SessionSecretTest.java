@@ -77,7 +77,7 @@ class SessionSecretTest {
                 }
             }
             assertThat(connect(1, id, firstPassword)).isNull();
-            eventually(LIMIT, () -> assertThat(ensemble.server(1).log()).contains("a secret that this server lacks"));
+            ensemble.server(1).awaitLog(LIMIT, "a secret that this server lacks");
 
             for (String text : List.of("B|accept computed", "computed|accept B", "")) {
                 rollingRestart(text);
@@ -108,7 +108,7 @@ class SessionSecretTest {
         assertThat(ensemble.server(3).ask("peer")).contains("1 of 1 global, 0 of 0 local");
 
         ensemble.server(2).kill();
-        eventually(LIMIT, () -> assertThat(ensemble.mode(1)).isEqualTo("read-only"));
+        ensemble.awaitMode(1, "read-only", LIMIT);
         assertProtected(1, connect(1, 0, null));
     }
 
@@ -180,9 +180,7 @@ class SessionSecretTest {
 
     private void createEphemeral(long sid, Session session) throws IOException {
         try (RawClient client = RawClient.resume(ensemble.server(sid).port(), session, 0)) {
-            assertThat(client.call(Op.CREATE, Requests.create("/lock", new byte[0], EPHEMERAL))
-                            .err())
-                    .isZero();
+            client.ok(Op.CREATE, Requests.create("/lock", new byte[0], EPHEMERAL));
         }
     }
 

@@ -3,6 +3,7 @@ package io.paddock.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
@@ -13,12 +14,10 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -283,10 +282,9 @@ class WireFixturesTest {
         known.addAll(List.of("multi-empty", "unknown-opcode", "connect-timeout-raised-to-minimum"));
         known.addAll(List.of("connect-unknown-session", "connect-without-readonly-byte", "connect-zxid-ahead"));
         Path fixtures = Installation.repository().resolve("src-test/interop/src/test/resources/client-wire");
-        try (Stream<Path> files = Files.list(fixtures)) {
-            assertThat(files.map(file -> file.getFileName().toString().replace(".txt", "")))
-                    .containsExactlyInAnyOrderElementsOf(known);
-        }
+        assertThat(FileTree.list(fixtures).stream()
+                        .map(file -> file.getFileName().toString().replace(".txt", "")))
+                .containsExactlyInAnyOrderElementsOf(known);
     }
 
     private static void inNewSession(String name) throws IOException {
@@ -296,8 +294,6 @@ class WireFixturesTest {
     }
 
     private static long created(RawClient client, String path) throws IOException {
-        Reply reply = client.call(Op.CREATE, Requests.create(path, new byte[0], 0));
-        assertThat(reply.err()).as("create %s", path).isZero();
-        return reply.zxid();
+        return client.ok(Op.CREATE, Requests.create(path, new byte[0], 0)).zxid();
     }
 }

@@ -32,4 +32,26 @@ public final class FourLetterWord {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
+
+    /** Returns a whole number from {@code mntr}. The name includes {@code zk_}. */
+    public static long metric(int port, String name) throws IOException {
+        return Long.parseLong(valueAfter(name + "\t", ask(port, "mntr")));
+    }
+
+    /** Returns the value of a line of {@code srvr}, such as {@code Connections}. */
+    public static String srvr(int port, String label) throws IOException {
+        return valueAfter(label + ": ", ask(port, "srvr"));
+    }
+
+    public static long zxid(int port) throws IOException {
+        return Long.decode(srvr(port, "Zxid"));
+    }
+
+    private static String valueAfter(String prefix, String response) {
+        return response.lines()
+                .filter(line -> line.startsWith(prefix))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no line starts with '" + prefix + "' in:\n" + response))
+                .substring(prefix.length());
+    }
 }

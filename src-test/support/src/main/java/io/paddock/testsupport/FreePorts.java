@@ -68,7 +68,7 @@ public final class FreePorts {
                 "All " + RANGES + " port ranges are taken. Run fewer test JVMs at a time.", failure);
     }
 
-    private static boolean isFree(int port) {
+    public static boolean isFree(int port) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;

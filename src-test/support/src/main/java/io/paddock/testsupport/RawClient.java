@@ -59,8 +59,12 @@ public final class RawClient implements AutoCloseable {
 
     /** A connection with a new session of 30 s. */
     public static RawClient session(int port) throws IOException {
+        return session(port, TIMEOUT_MS);
+    }
+
+    public static RawClient session(int port, int timeoutMs) throws IOException {
         RawClient client = open(port);
-        client.connect(Requests.connectNew(TIMEOUT_MS));
+        client.connect(Requests.connectNew(timeoutMs));
         return client;
     }
 
@@ -179,6 +183,15 @@ public final class RawClient implements AutoCloseable {
         int expected = type == Op.PING ? -2 : xid;
         if (reply.xid() != expected) {
             throw new IOException("the reply has xid " + reply.xid() + ", expected " + expected);
+        }
+        return reply;
+    }
+
+    /** Like {@link #call}, for a request that must succeed. */
+    public Reply ok(int type, Requests.Body body) throws IOException {
+        Reply reply = call(type, body);
+        if (reply.err() != 0) {
+            throw new AssertionError("a request of type " + type + " has failed with error " + reply.err());
         }
         return reply;
     }

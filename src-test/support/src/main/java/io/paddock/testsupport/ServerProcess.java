@@ -73,6 +73,18 @@ public final class ServerProcess implements AutoCloseable {
         return Files.exists(file) ? Files.readString(file) : "";
     }
 
+    /** Waits until the log contains all these texts. */
+    public void awaitLog(Duration limit, String... texts) {
+        Eventually.eventually(limit, () -> {
+            String log = log();
+            for (String text : texts) {
+                if (!log.contains(text)) {
+                    throw new AssertionError("the log lacks '" + text + "':\n" + log);
+                }
+            }
+        });
+    }
+
     /** Starts the process, the first time on a free port, later on the same one, and returns when it serves. */
     public void start() throws IOException {
         if (isAlive()) {

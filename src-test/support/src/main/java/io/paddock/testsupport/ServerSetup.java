@@ -88,6 +88,16 @@ public final class ServerSetup {
         return jvm("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-ea:io.paddock...");
     }
 
+    /** Enables the AdminServer. With port 0, the log names the port. */
+    public ServerSetup adminServer(int port) {
+        return config("admin.enableServer", "true").config("admin.serverPort", Integer.toString(port));
+    }
+
+    /** Lets every client change the members, by turning off all ACL checks. */
+    public ServerSetup reconfigurable() {
+        return config("reconfigEnabled", "true").config("skipACL", "yes");
+    }
+
     /** The members stand in a file of this name beside the configuration, and not in it. */
     public ServerSetup dynamicFile(String name) {
         dynamicFile = name;
@@ -160,7 +170,7 @@ public final class ServerSetup {
     /** The doctor for this server's files, with the server's privileges and properties. */
     ProcessBuilder doctor(int port) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Program.JAVA.toString());
         command.addAll(QUICK);
         command.addAll(ClassArchives.ofServer(installation));
         command.add(ClassArchives.COMPILE_LESS);
@@ -203,7 +213,7 @@ public final class ServerSetup {
 
     private List<String> commandLine(Path file) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Program.JAVA.toString());
         command.addAll(NativeAccess.optionsFor(installation));
         command.addAll(jvmArguments);
         if (jvmArguments.contains(

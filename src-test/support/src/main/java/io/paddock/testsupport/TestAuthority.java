@@ -11,6 +11,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Locale;
 import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 
 /**
@@ -91,6 +94,18 @@ public final class TestAuthority {
         store.setKeyEntry(
                 "own", identity.getKeyPair().getPrivate(), PASSWORD.toCharArray(), identity.getCertificatePath());
         return write(store, file);
+    }
+
+    /** Returns a context with these JKS or PKCS12 stores. Without a key store, which may be null, it presents no certificate. */
+    public static SSLContext context(Path keyStore, Path trustStore) throws IOException, GeneralSecurityException {
+        char[] password = PASSWORD.toCharArray();
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(KeyStore.getInstance(trustStore.toFile(), password));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(keyStore == null ? null : KeyStore.getInstance(keyStore.toFile(), password), password);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
     }
 
     private static KeyStore newStore(String name) throws IOException, GeneralSecurityException {

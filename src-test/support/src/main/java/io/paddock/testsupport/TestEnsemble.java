@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -56,6 +58,15 @@ public final class TestEnsemble implements AutoCloseable {
     /** Voters of these releases, numbered from 1. Nothing runs yet. */
     public static TestEnsemble of(Path directory, Installation... voters) throws IOException {
         return of(directory, List.of(voters), 0, setup -> {});
+    }
+
+    /** Three voters of this build. */
+    public static TestEnsemble ofThree(Path directory) throws IOException {
+        return ofThree(directory, setup -> {});
+    }
+
+    public static TestEnsemble ofThree(Path directory, Consumer<ServerSetup> more) throws IOException {
+        return of(directory, Collections.nCopies(3, Installation.paddock()), 0, more);
     }
 
     /**
@@ -133,12 +144,37 @@ public final class TestEnsemble implements AutoCloseable {
         return sids().stream().filter(sid -> server(sid).isAlive()).toList();
     }
 
+    public List<Long> othersThan(long sid) {
+        if (!servers.containsKey(sid)) {
+            throw new AssertionError("there is no server " + sid);
+        }
+        return sids().stream().filter(other -> other != sid).toList();
+    }
+
     public ServerProcess server(long sid) {
         return servers.get(sid);
     }
 
     public Path directoryOf(long sid) {
         return directory.resolve("server" + sid);
+    }
+
+    /** The directory with the server's snapshots and transaction logs. */
+    public Path dataOf(long sid) {
+        return directoryOf(sid).resolve("data/version-2");
+    }
+
+    /** Starts these servers in order, without waiting until they serve. */
+    public void begin(Collection<Long> sids) throws IOException {
+        for (long sid : sids) {
+            server(sid).begin();
+        }
+    }
+
+    public void kill(Collection<Long> sids) throws IOException {
+        for (long sid : sids) {
+            server(sid).kill();
+        }
     }
 
     /** Another release on the same data from the next start on. The server must not run. */
@@ -230,6 +266,26 @@ public final class TestEnsemble implements AutoCloseable {
             }
         }
         return 0;
+    }
+
+    public long awaitLeader(Duration limit) {
+        return Eventually.eventually(limit, () -> {
+            long leader = leader();
+            if (leader == 0) {
+                throw new AssertionError("no server leads");
+            }
+            return leader;
+        });
+    }
+
+    /** Waits until {@link #mode} returns this value, which may be null. */
+    public void awaitMode(long sid, String expected, Duration limit) {
+        Eventually.eventually(limit, () -> {
+            String mode = mode(sid);
+            if (!Objects.equals(mode, expected)) {
+                throw new AssertionError("the mode of server " + sid + " is " + mode + ", expected " + expected);
+            }
+        });
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.paddock.tests.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -23,15 +24,10 @@ class ExamplesTest extends ClientSuite {
     private static final Pattern JAVA_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     static Stream<String> examples() throws IOException {
-        try (Stream<Path> files = Files.list(Installation.repository().resolve(SOURCES))) {
-            return files
-                    .map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith("Example.java"))
-                    .map(name -> name.replace(".java", ""))
-                    .sorted()
-                    .toList()
-                    .stream();
-        }
+        return FileTree.names(Installation.repository().resolve(SOURCES)).stream()
+                .filter(name -> name.endsWith("Example.java"))
+                .map(name -> name.replace(".java", ""))
+                .sorted();
     }
 
     @ParameterizedTest
@@ -49,24 +45,19 @@ class ExamplesTest extends ClientSuite {
     @Test
     void theDocumentationShowsCodeThatRuns() throws IOException {
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(Installation.repository().resolve(SOURCES))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                sources.append(Files.readString(file));
-            }
+        for (Path file : FileTree.files(Installation.repository().resolve(SOURCES))) {
+            sources.append(Files.readString(file));
         }
         String code = withoutLayout(sources.toString());
         Path docs = Installation.repository().resolve("docs");
-        List<Path> pages;
-        try (Stream<Path> files = Files.list(docs.resolve("client"))) {
-            pages = Stream.concat(
-                            Stream.of(
-                                    Installation.repository().resolve("README.md"),
-                                    docs.resolve("client.md"),
-                                    docs.resolve("embedding.md"),
-                                    docs.resolve("testing.md")),
-                            files)
-                    .toList();
-        }
+        List<Path> pages = Stream.concat(
+                        Stream.of(
+                                Installation.repository().resolve("README.md"),
+                                docs.resolve("client.md"),
+                                docs.resolve("embedding.md"),
+                                docs.resolve("testing.md")),
+                        FileTree.list(docs.resolve("client")).stream())
+                .toList();
         for (Path page : pages) {
             Matcher blocks = JAVA_BLOCK.matcher(Files.readString(page));
             assertThat(blocks.find()).as("%s shows code", page).isTrue();

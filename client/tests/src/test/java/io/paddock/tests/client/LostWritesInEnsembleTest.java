@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.network.FaultyProxy;
 import java.nio.file.Files;
@@ -29,8 +28,7 @@ class LostWritesInEnsembleTest {
     /** Each client picks its next server at random, so some ask the server that knows nothing before its snapshot. */
     @Test
     void aClientAsksAnotherServerIfTheFirstHasOnlyASnapshot(@TempDir Path directory) throws Exception {
-        Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, paddock)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.startLedByTheThird(LIMIT);
             loseWritesAndReplaceADisk(ensemble, directory);
         }
@@ -53,7 +51,7 @@ class LostWritesInEnsembleTest {
             Eventually.eventually(LIMIT, () -> assertThat(proxy.requests()).isGreaterThanOrEqualTo(expected));
 
             ensemble.server(2).kill();
-            Files.move(ensemble.directoryOf(2).resolve("data/version-2"), directory.resolve("lost"));
+            Files.move(ensemble.dataOf(2), directory.resolve("lost"));
             try (Client other = Client.open(ensemble.server(3).connectString())) {
                 other.blocking().create(NewNode.persistent("/later"));
                 ensemble.start(LIMIT);

@@ -64,8 +64,7 @@ class SpaceErrorTest {
                     .containsExactly(ofSpace, ofSpace, -2);
             assertThat(errorsOf(client, Requests.create("/full/child", null, 0)))
                     .containsExactly(ofQuota, ofQuota, -2);
-            assertThat(client.call(Op.EXISTS, Requests.read("/full", true)).err())
-                    .isZero();
+            client.ok(Op.EXISTS, Requests.read("/full", true));
             assertThat(client.call(Op.EXISTS, Requests.read("/", true)).err()).isEqualTo(ofSpace);
         }
     }
@@ -121,8 +120,6 @@ class SpaceErrorTest {
     }
 
     private static void create(RawClient client, String path, String data) throws IOException {
-        assertThat(client.call(Op.CREATE, Requests.create(path, data.getBytes(StandardCharsets.UTF_8), 0))
-                        .err())
-                .isZero();
+        client.ok(Op.CREATE, Requests.create(path, data.getBytes(StandardCharsets.UTF_8), 0));
     }
 }

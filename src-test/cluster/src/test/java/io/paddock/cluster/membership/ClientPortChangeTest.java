@@ -43,8 +43,7 @@ class ClientPortChangeTest {
                 directory,
                 List.of(Installation.paddock(), Installation.paddock()),
                 0,
-                setup -> setup.config("reconfigEnabled", "true")
-                        .config("skipACL", "yes")
+                setup -> setup.reconfigurable()
                         .config("ssl.keyStore.location", own.toString())
                         .config("ssl.trustStore.location", trusted.toString())
                         .keepConfiguration())) {
@@ -64,10 +63,7 @@ class ClientPortChangeTest {
                 expectServed(one, tls);
 
                 change(operator, line + AT + taken.getLocalPort() + AT + two);
-                eventually(
-                        LIMIT,
-                        () -> assertThat(ensemble.server(sid).log())
-                                .contains(taken.getLocalPort() + " of the new ensemble configuration"));
+                ensemble.server(sid).awaitLog(LIMIT, taken.getLocalPort() + " of the new ensemble configuration");
                 expectServed(two, null);
                 expectServed(one, tls);
 

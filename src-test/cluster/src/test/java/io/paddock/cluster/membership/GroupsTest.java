@@ -146,9 +146,7 @@ class GroupsTest {
     }
 
     private Set<Long> living() {
-        return ensemble.sids().stream()
-                .filter(sid -> ensemble.server(sid).isAlive())
-                .collect(Collectors.toCollection(TreeSet::new));
+        return new TreeSet<>(ensemble.running());
     }
 
     private Set<Long> serving() {

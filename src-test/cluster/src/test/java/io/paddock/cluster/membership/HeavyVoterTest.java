@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +31,8 @@ class HeavyVoterTest {
 
     @BeforeEach
     void write() throws Exception {
-        ensemble = TestEnsemble.of(
+        ensemble = TestEnsemble.ofThree(
                 directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
                 setup -> setup.shortLived()
                         .config("tickTime", "200")
                         .config("initLimit", "10")
@@ -64,8 +60,7 @@ class HeavyVoterTest {
         ensemble.server(3).hang();
         ensemble.server(1).begin();
         // This line comes after the wait for unreachable voters would have ended.
-        Eventually.eventually(
-                LIMIT, () -> assertThat(ensemble.server(1).log()).contains("so it waits for the votes of all voters"));
+        ensemble.server(1).awaitLog(LIMIT, "so it waits for the votes of all voters");
         ensemble.server(2).goOn();
         ensemble.server(3).goOn();
 
@@ -87,8 +82,7 @@ class HeavyVoterTest {
         loseDisk(1);
         ensemble.server(1).begin();
         ensemble.awaitServing(1, LIMIT);
-        Eventually.eventually(
-                LIMIT, () -> assertThat(ensemble.server(1).log()).contains("starts a new ensemble by itself"));
+        ensemble.server(1).awaitLog(LIMIT, "starts a new ensemble by itself");
 
         ensemble.server(2).begin();
         Eventually.eventually(
@@ -97,7 +91,7 @@ class HeavyVoterTest {
         assertThat(ensemble.server(2).log()).contains("An operator must decide which data is correct");
 
         loseDisk(1);
-        Files.delete(data(2).resolve("paddock.quarantine"));
+        Files.delete(ensemble.dataOf(2).resolve("paddock.quarantine"));
         ensemble.server(2).begin();
         ensemble.server(3).begin();
         Eventually.eventually(
@@ -117,11 +111,9 @@ class HeavyVoterTest {
         }
         loseDisk(1); // First, because a leader that stops would transfer its leadership, and begin another epoch.
         ensemble.server(newest).stop();
-        Files.createDirectory(data(1));
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(data(behind))) {
-            for (Path file : files) {
-                Files.copy(file, data(1).resolve(file.getFileName()));
-            }
+        Files.createDirectory(ensemble.dataOf(1));
+        for (Path file : FileTree.list(ensemble.dataOf(behind))) {
+            Files.copy(file, ensemble.dataOf(1).resolve(file.getFileName()));
         }
         ensemble.server(1).begin();
         ensemble.awaitServing(1, LIMIT);
@@ -133,7 +125,7 @@ class HeavyVoterTest {
                 LIMIT,
                 () -> assertThat(ensemble.server(newest).log())
                         .containsPattern("WARN .*The leader lacks this server's transactions"));
-        assertThat(data(newest).resolve("paddock.diverged-1-log"))
+        assertThat(ensemble.dataOf(newest).resolve("paddock.diverged-1-log"))
                 .content(StandardCharsets.ISO_8859_1)
                 .contains("/given-up");
     }
@@ -142,11 +134,9 @@ class HeavyVoterTest {
         if (ensemble.server(sid).isAlive()) {
             ensemble.server(sid).kill();
         }
-        Files.move(data(sid), Files.createTempDirectory(directory, "lost").resolve("version-2"));
-    }
-
-    private Path data(long sid) {
-        return ensemble.directoryOf(sid).resolve("data/version-2");
+        Files.move(
+                ensemble.dataOf(sid),
+                Files.createTempDirectory(directory, "lost").resolve("version-2"));
     }
 
     private String read(long sid, String path) throws Exception {

@@ -8,6 +8,7 @@ import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Machine;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.network.Network;
@@ -99,12 +100,6 @@ class LateNamesTest {
         Files.move(draft, hosts, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private void begin() throws IOException {
-        for (long sid : ensemble.sids()) {
-            ensemble.server(sid).begin();
-        }
-    }
-
     /** The others are not restarted. */
     @ParameterizedTest(name = "server {0} of {1}")
     @CsvSource("1, paddock paddock paddock")
@@ -112,11 +107,11 @@ class LateNamesTest {
             throws Exception {
         Machine.assumeAddress(ELSEWHERE);
         members(kinds);
-        List<Long> others = ensemble.sids().stream().filter(sid -> sid != late).toList();
+        List<Long> others = ensemble.othersThan(late);
         for (long sid : others) {
             know(sid, HERE);
         }
-        begin();
+        ensemble.begin(ensemble.sids());
         for (long sid : others) {
             ensemble.awaitServing(sid, LIMIT);
         }
@@ -154,7 +149,7 @@ class LateNamesTest {
     @Test
     void serversOfWhichNoNameIsKnownWaitUntilTheyAre() throws Exception {
         members("paddock paddock paddock");
-        begin();
+        ensemble.begin(ensemble.sids());
         for (long sid : ensemble.sids()) {
             expectLogged(sid, "the host " + name(sid) + " of this server is unknown");
         }
@@ -172,18 +167,16 @@ class LateNamesTest {
         for (long sid : ensemble.sids()) {
             know(sid, HERE);
         }
-        begin();
+        ensemble.begin(ensemble.sids());
         ensemble.awaitServing(LIMIT);
         Path pipe = directory.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
-                .isZero();
+        Program.of("mkfifo", pipe.toString()).succeed();
         Files.move(pipe, hosts, StandardCopyOption.ATOMIC_MOVE);
 
         long leader = ensemble.leader();
         ensemble.server(leader).kill();
 
-        List<Long> others =
-                ensemble.sids().stream().filter(sid -> sid != leader).toList();
+        List<Long> others = ensemble.othersThan(leader);
         Eventually.eventually(
                 LIMIT, () -> assertThat(others).map(ensemble::mode).containsExactlyInAnyOrder("leader", "follower"));
     }
@@ -195,7 +188,7 @@ class LateNamesTest {
         for (long sid : ensemble.sids()) {
             know(sid, HERE);
         }
-        begin();
+        ensemble.begin(ensemble.sids());
         ensemble.awaitServing(LIMIT);
         addresses.clear();
         publish();
@@ -203,14 +196,12 @@ class LateNamesTest {
         long leader = ensemble.leader();
         ensemble.server(leader).kill();
 
-        List<Long> others =
-                ensemble.sids().stream().filter(sid -> sid != leader).toList();
+        List<Long> others = ensemble.othersThan(leader);
         Eventually.eventually(
                 LIMIT, () -> assertThat(others).map(ensemble::mode).containsExactlyInAnyOrder("leader", "follower"));
     }
 
     private void expectLogged(long sid, String text) {
-        Eventually.eventually(
-                LIMIT, () -> assertThat(ensemble.server(sid).log()).contains(text));
+        ensemble.server(sid).awaitLog(LIMIT, text);
     }
 }

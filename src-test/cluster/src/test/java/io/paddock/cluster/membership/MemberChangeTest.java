@@ -10,13 +10,13 @@ import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,12 +45,7 @@ class MemberChangeTest {
                 .toList());
         Installation joiner = servers.remove(3);
         try (TestEnsemble ensemble = TestEnsemble.of(
-                directory,
-                servers,
-                0,
-                setup -> setup.config("reconfigEnabled", "true")
-                        .config("skipACL", "yes")
-                        .keepConfiguration())) {
+                directory, servers, 0, setup -> setup.reconfigurable().keepConfiguration())) {
             ensemble.start(LIMIT);
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
                 scribe.awaitMore(20, LIMIT);
@@ -68,12 +63,8 @@ class MemberChangeTest {
                 awaitMembers(ensemble, left);
                 scribe.awaitMore(20, LIMIT);
                 ensemble.server(leader).kill();
-                for (long sid : left) {
-                    ensemble.server(sid).kill();
-                }
-                for (long sid : left) {
-                    ensemble.server(sid).begin();
-                }
+                ensemble.kill(left);
+                ensemble.begin(left);
                 ensemble.awaitServing(LIMIT);
                 awaitMembers(ensemble, left);
                 scribe.awaitMore(20, LIMIT);
@@ -91,11 +82,7 @@ class MemberChangeTest {
     /** Whoever asks is at the leader that leaves, at its successor or at a third one. */
     @Test
     void eachHandOverIsAnswered() throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.of(
-                directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
-                setup -> setup.config("reconfigEnabled", "true").config("skipACL", "yes"))) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory, ServerSetup::reconfigurable)) {
             ensemble.start(LIMIT);
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
                 for (int round = 0; round < Integer.getInteger("handOvers", 6); round++) {
@@ -109,10 +96,7 @@ class MemberChangeTest {
                                             .text())
                                     .contains(line);
                         }
-                        Eventually.eventually(
-                                LIMIT,
-                                () -> assertThat(ensemble.mode(leader))
-                                        .isEqualTo(role.replace("participant", "follower")));
+                        ensemble.awaitMode(leader, role.replace("participant", "follower"), LIMIT);
                         awaitMembers(ensemble, List.of(1L, 2L, 3L));
                         scribe.awaitMore(20, LIMIT);
                     }
@@ -128,9 +112,7 @@ class MemberChangeTest {
                 directory,
                 List.of(Installation.paddock(), Installation.paddock()),
                 0,
-                setup -> setup.config("reconfigEnabled", "true")
-                        .config("skipACL", "yes")
-                        .keepConfiguration())) {
+                setup -> setup.reconfigurable().keepConfiguration())) {
             ensemble.start(LIMIT);
             long moving = ensemble.leader();
             String before = ensemble.server(moving).connectString();

@@ -112,18 +112,15 @@ class ObserversTest {
                 directory,
                 List.of(PADDOCK, PADDOCK, PADDOCK),
                 1,
-                setup -> setup.config("syncEnabled", "false")
-                        .config("reconfigEnabled", "true")
-                        .config("skipACL", "yes")
-                        .keepConfiguration())) {
+                setup -> setup.config("syncEnabled", "false").reconfigurable().keepConfiguration())) {
             ensemble.start(LIMIT);
             try (Client client = Client.open(ensemble.server(3).connectString())) {
                 client.blocking().create(NewNode.persistent("/before"));
-                assertThat(ensemble.directoryOf(3).resolve("data/version-2")).isDirectoryNotContaining("glob:**/log.*");
+                assertThat(ensemble.dataOf(3)).isDirectoryNotContaining("glob:**/log.*");
                 client.blocking()
                         .reconfig(
                                 Reconfiguration.incremental(List.of(ensemble.memberLine(3, "participant")), List.of()));
-                Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(3)).isEqualTo("follower"));
+                ensemble.awaitMode(3, "follower", LIMIT);
             }
             ensemble.server(1).kill();
             Eventually.eventually(

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
-import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,10 +24,8 @@ class FullHeapTest {
     @Test
     @Tag("extended")
     void aMemberThatHasServedClientsTakesTheTreeOfItsLeader(@TempDir Path directory) throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.of(
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
                 setup -> setup.jvm("-Xmx200m")
                         .config("maxTreeBytes", "-1")
                         .property("zookeeper.snapshotSizeFactor", "-1")
@@ -55,9 +50,8 @@ class FullHeapTest {
             }
             member.goOn();
 
-            Eventually.eventually(
-                    LIMIT, () -> assertThat(member.log()).contains("before loading the leader's snapshot"));
-            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(1)).isEqualTo("follower"));
+            member.awaitLog(LIMIT, "before loading the leader's snapshot");
+            ensemble.awaitMode(1, "follower", LIMIT);
             try (Client client = Client.open(member.connectString())) {
                 assertThat(client.blocking().getData("/missed-0").text()).isEqualTo("new");
                 assertThat(client.blocking().getData("/0").text()).hasSize(BYTES);

@@ -3,7 +3,6 @@ package io.paddock.cluster.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.ErrorCode;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
@@ -38,8 +37,7 @@ class GreedyClientsTest {
         Consumer<ServerSetup> smallHeap = setup -> setup.jvm("-Xmx64m", "-XX:ActiveProcessorCount=8")
                 .beginsWithAQuorum()
                 .property("paddock.leaderSilenceMs", "10000");
-        try (TestEnsemble ensemble =
-                TestEnsemble.of(directory, Collections.nCopies(3, Installation.paddock()), 0, smallHeap)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory, smallHeap)) {
             ensemble.startLedByTheThird(Duration.ofSeconds(60));
             int follower = ensemble.server(1).port();
             fill(follower);

@@ -51,9 +51,7 @@ class LargeRequestsTest {
                         .config("forceSync", "no"))) {
             ensemble.start(LIMIT);
             try (RawClient client = RawClient.session(ensemble.server(1).port())) {
-                assertThat(client.call(Op.CREATE, Requests.create("/large", null, 0))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/large", null, 0));
             }
             for (long sid : ensemble.sids()) {
                 writeAndRead(ensemble.server(sid), LARGEST_BYTES);
@@ -76,7 +74,7 @@ class LargeRequestsTest {
 
     private static void awaitObserver(TestEnsemble ensemble) throws IOException {
         try (RawClient client = RawClient.session(ensemble.server(OBSERVER).port())) {
-            assertThat(client.call(Op.SYNC, Requests.path("/")).err()).isZero();
+            client.ok(Op.SYNC, Requests.path("/"));
         }
     }
 

@@ -6,16 +6,15 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -108,10 +107,8 @@ class LeakTest {
         if (heapMb <= 256) {
             jvm.add("-XX:TieredStopAtLevel=1");
         }
-        ensemble = TestEnsemble.of(
+        ensemble = TestEnsemble.ofThree(
                 directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
                 setup -> setup.jvm(jvm.toArray(String[]::new))
                         .config("maxSessionTimeout", Integer.toString(LeakingClient.SESSION_TIMEOUT_MS))
                         .beginsWithAQuorum()
@@ -134,7 +131,7 @@ class LeakTest {
 
     private void wipeAndRejoin(LeakingClient leaker) throws IOException {
         ensemble.server(FOLLOWER).kill();
-        Files.move(ensemble.directoryOf(FOLLOWER).resolve("data/version-2"), directory.resolve("wiped"));
+        Files.move(ensemble.dataOf(FOLLOWER), directory.resolve("wiped"));
         ensemble.server(FOLLOWER).begin();
         try (RawClient writer = RawClient.session(ensemble.server(LEADER).port())) {
             long deadline = System.nanoTime() + LIMIT.toNanos();
@@ -156,16 +153,10 @@ class LeakTest {
     private void deleteAll() throws Exception {
         String classPath = Installation.paddock().classPathArgument();
         String server = ensemble.server(FOLLOWER).connectString();
-        run(
-                "java",
-                "-Xmx256m",
-                "-cp",
-                classPath,
-                "org.apache.zookeeper.ZooKeeperMain",
-                "-server",
-                server,
-                "deleteall",
-                Leak.PARENT);
+        List<String> shell = List.of("-Xmx256m", "-cp", classPath, "org.apache.zookeeper.ZooKeeperMain");
+        Program.java(shell, "-server", server, "deleteall", Leak.PARENT)
+                .within(Duration.ofHours(1))
+                .succeed();
     }
 
     private long metric(long sid, String name) throws IOException {
@@ -173,26 +164,13 @@ class LeakTest {
     }
 
     private static long liveHeapBytes(ServerProcess server) throws Exception {
-        return number(run("jcmd", Long.toString(server.pid()), "GC.class_histogram"), "(?m)^Total +\\d+ +(\\d+)");
+        Program jcmd = Program.of(Program.JAVA.resolveSibling("jcmd"), server.pid(), "GC.class_histogram");
+        return number(jcmd.succeed(), "(?m)^Total +\\d+ +(\\d+)");
     }
 
     private static long number(String text, String regex) {
         Matcher matcher = Pattern.compile(regex).matcher(text);
         assertThat(matcher.find()).as("%s in %s", regex, text).isTrue();
         return Long.parseLong(matcher.group(1));
-    }
-
-    /** Runs a program of this JDK, and returns its output. */
-    private static String run(String program, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(arguments));
-        command.add(0, Path.of(System.getProperty("java.home"), "bin", program).toString());
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as(output).isZero();
-            return output;
-        } finally {
-            process.destroyForcibly();
-        }
     }
 }

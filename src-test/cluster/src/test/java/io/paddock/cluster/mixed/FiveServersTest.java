@@ -33,9 +33,7 @@ class FiveServersTest {
                 .map(Installation::named)
                 .toList();
         try (TestEnsemble ensemble = TestEnsemble.of(directory, members, 2, ServerSetup::beginsWithAQuorum)) {
-            for (long first : List.of(1L, 2L, 5L)) {
-                ensemble.server(first).begin();
-            }
+            ensemble.begin(List.of(1L, 2L, 5L));
             ensemble.awaitServing(5, LIMIT);
             assertThat(ensemble.mode(5)).isEqualTo("leader");
             ensemble.start(LIMIT);

@@ -50,10 +50,8 @@ class KeeperEnsembleTest {
     @Test
     void theWritesSurviveALeaderChangeAndAnOlderServerFollowsAndLeads() throws Exception {
         Installation older = serverWithoutExtensions();
-        try (TestEnsemble ensemble = TestEnsemble.of(
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
                 setup -> setup.config("keeperExtensions", "true")
                         .beginsWithAQuorum()
                         .config("audit.enable", "true")

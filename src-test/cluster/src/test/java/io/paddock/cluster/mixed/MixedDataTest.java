@@ -8,6 +8,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.SessionState;
 import io.paddock.cluster.Contents;
 import io.paddock.cluster.Scribe;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -87,7 +87,7 @@ class MixedDataTest {
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/w")) {
                 scribe.awaitMore(50, LIMIT);
                 ensemble.server(1).kill();
-                deleteTree(ensemble.directoryOf(1).resolve("data/version-2"));
+                FileTree.delete(ensemble.dataOf(1));
                 ensemble.start(LIMIT);
                 scribe.awaitMore(50, LIMIT);
                 ensemble.server(2).kill();
@@ -106,23 +106,13 @@ class MixedDataTest {
     private static boolean logHolds(Path server, String path) throws IOException {
         byte[] wanted = path.getBytes(StandardCharsets.US_ASCII);
         String text = new String(wanted, StandardCharsets.ISO_8859_1);
-        try (Stream<Path> files = Files.walk(server)) {
-            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("log."))
-                    .toList()) {
-                if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(text)) {
-                    return true;
-                }
+        for (Path file : FileTree.walk(server).stream()
+                .filter(each -> each.getFileName().toString().startsWith("log."))
+                .toList()) {
+            if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(text)) {
+                return true;
             }
         }
         return false;
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        assertThat(root).isDirectory();
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

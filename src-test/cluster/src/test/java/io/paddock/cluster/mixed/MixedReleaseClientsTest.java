@@ -2,13 +2,12 @@ package io.paddock.cluster.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,11 +56,8 @@ class MixedReleaseClientsTest {
         List<URL> urls = new ArrayList<>();
         urls.add(RecipeParticipant.class.getProtectionDomain().getCodeSource().getLocation());
         Path lib = Path.of(System.getProperty("paddock.release"), "lib");
-        try (DirectoryStream<Path> jars =
-                Files.newDirectoryStream(lib, "{paddock-client,paddock-common,netty,slf4j}*.jar")) {
-            for (Path jar : jars) {
-                urls.add(jar.toUri().toURL());
-            }
+        for (Path jar : FileTree.list(lib, "{paddock-client,paddock-common,netty,slf4j}*.jar")) {
+            urls.add(jar.toUri().toURL());
         }
         return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }

@@ -10,6 +10,7 @@ import io.paddock.client.RefusedException;
 import io.paddock.cluster.Contents;
 import io.paddock.cluster.Scribe;
 import io.paddock.common.ErrorCode;
+import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -193,12 +194,6 @@ class MixedReleasesTest {
     }
 
     private static long count(TestEnsemble ensemble, long sid, String counter) throws IOException {
-        return ensemble.server(sid)
-                .ask("mntr")
-                .lines()
-                .filter(line -> line.startsWith(counter + "\t"))
-                .mapToLong(line -> Long.parseLong(line.substring(counter.length() + 1)))
-                .findFirst()
-                .orElseThrow();
+        return FourLetterWord.metric(ensemble.server(sid).port(), counter);
     }
 }

@@ -3,12 +3,9 @@ package io.paddock.cluster.mixed;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,9 +33,8 @@ class MixedTransferTest {
                 directory,
                 List.of(other, Installation.paddock(), Installation.paddock()),
                 0,
-                setup -> setup.config("admin.enableServer", "true")
+                setup -> setup.adminServer(0)
                         .config("admin.serverAddress", "127.0.0.1")
-                        .config("admin.serverPort", "0")
                         .beginsWithAQuorum())) {
             ensemble.startLedByTheThird(LIMIT);
 
@@ -61,13 +57,7 @@ class MixedTransferTest {
             assertThat(line.find()).isTrue();
             return line.group(1);
         });
-        URI uri = URI.create("http://127.0.0.1:" + port + "/commands/transfer_leadership" + query);
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .header("Authorization", "ip")
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
-        return HttpClient.newHttpClient()
-                .send(request, HttpResponse.BodyHandlers.ofString())
-                .body();
+        String url = "http://127.0.0.1:" + port + "/commands/transfer_leadership" + query;
+        return Http.post(url, "Authorization", "ip").body();
     }
 }

@@ -7,7 +7,6 @@ import io.paddock.client.Reconfiguration;
 import io.paddock.client.WatchEvent;
 import io.paddock.cluster.Contents;
 import io.paddock.cluster.Scribe;
-import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
@@ -126,9 +125,7 @@ class SecuredMigrationTest {
                                     .text())
                             .contains(line);
                     assertThat(changed).succeedsWithin(LIMIT);
-                    Eventually.eventually(
-                            LIMIT,
-                            () -> assertThat(ensemble.mode(3)).isEqualTo(role.replace("participant", "follower")));
+                    ensemble.awaitMode(3, role.replace("participant", "follower"), LIMIT);
                     scribe.awaitMore(20, LIMIT);
                 }
                 List<String> written = scribe.finish();

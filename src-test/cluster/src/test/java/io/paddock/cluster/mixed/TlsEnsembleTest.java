@@ -1,6 +1,5 @@
 package io.paddock.cluster.mixed;
 
-import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -111,11 +110,10 @@ class TlsEnsembleTest {
                     "client.p12", new CertificateBuilder().subject("CN=client").addSanDnsName("client.example.com"));
             client.put("ssl.quorum.keyStore.location", own.toString());
             assertThatThrownBy(() -> connect(port, client, LIMIT)).isInstanceOf(IOException.class);
-            eventually(
-                    LIMIT,
-                    () -> assertThat(ensemble.server(1).log())
-                            .contains(
-                                    "failed hostname verification: it is for client.example.com, and the member list has 127.0.0.1"));
+            ensemble.server(1)
+                    .awaitLog(
+                            LIMIT,
+                            "failed hostname verification: it is for client.example.com, and the member list has 127.0.0.1");
         }
     }
 

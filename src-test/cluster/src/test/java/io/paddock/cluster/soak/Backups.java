@@ -3,6 +3,7 @@ package io.paddock.cluster.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.Contents;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
@@ -10,9 +11,7 @@ import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The backups of one server, which stay in that server's directory. */
 record Backups(Path serverDirectory) {
@@ -32,18 +31,10 @@ record Backups(Path serverDirectory) {
                     .as("how the restore of %s differs from the ensemble", folder())
                     .isEmpty();
         }
-        delete(directory);
+        FileTree.delete(directory);
     }
 
     private String folder() {
         return serverDirectory.resolve("backups").toString();
-    }
-
-    static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

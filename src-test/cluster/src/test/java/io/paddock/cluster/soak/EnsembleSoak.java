@@ -12,6 +12,7 @@ import io.paddock.cluster.Contents;
 import io.paddock.cluster.Quiet;
 import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.ServerSetup;
@@ -90,7 +91,7 @@ class EnsembleSoak {
             }
         }
         for (long sid : ensemble.sids()) {
-            Backups.delete(ensemble.directoryOf(sid));
+            FileTree.delete(ensemble.directoryOf(sid));
         }
     }
 

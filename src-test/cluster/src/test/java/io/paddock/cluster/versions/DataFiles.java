@@ -2,15 +2,14 @@ package io.paddock.cluster.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.Adler32;
 
 /** The snapshots and logs of one server. */
@@ -25,14 +24,11 @@ record DataFiles(Path directory) {
     private static final int TIME_OFFSET = 20;
 
     static DataFiles of(TestEnsemble ensemble, long sid) {
-        return new DataFiles(ensemble.directoryOf(sid).resolve("data/version-2"));
+        return new DataFiles(ensemble.dataOf(sid));
     }
 
     List<Path> named(String prefix) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
-                    .toList();
-        }
+        return FileTree.list(directory, prefix + "*");
     }
 
     boolean logContains(String text) throws IOException {
@@ -68,10 +64,6 @@ record DataFiles(Path directory) {
     }
 
     void deleteAll() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FileTree.delete(directory);
     }
 }

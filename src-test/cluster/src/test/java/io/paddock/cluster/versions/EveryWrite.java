@@ -69,15 +69,15 @@ final class EveryWrite {
         create(client, Op.CREATE, top + "/sequential-", SEQUENTIAL);
         create(client, Op.CREATE_CONTAINER, top + "/container", CONTAINER);
         create(client, Op.CREATE, top + "/container/child", 0);
-        ok(client, Op.CREATE_TTL, Requests.createTtl(top + "/ttl", DATA, AclEntry.OPEN, TTL, DAY_MS));
-        ok(client, Op.CREATE, Requests.create(top + "/ephemeral", DATA, EPHEMERAL));
-        ok(client, Op.CREATE, Requests.create(top + "/deleted", null, 0));
-        ok(client, Op.DELETE, Requests.delete(top + "/deleted", 0));
-        ok(client, Op.SET_DATA, Requests.setData(top, new byte[20_000], 0));
-        ok(client, Op.AUTH, Requests.auth("digest", "ann:secret".getBytes(StandardCharsets.UTF_8)));
+        client.ok(Op.CREATE_TTL, Requests.createTtl(top + "/ttl", DATA, AclEntry.OPEN, TTL, DAY_MS));
+        client.ok(Op.CREATE, Requests.create(top + "/ephemeral", DATA, EPHEMERAL));
+        client.ok(Op.CREATE, Requests.create(top + "/deleted", null, 0));
+        client.ok(Op.DELETE, Requests.delete(top + "/deleted", 0));
+        client.ok(Op.SET_DATA, Requests.setData(top, new byte[20_000], 0));
+        client.ok(Op.AUTH, Requests.auth("digest", "ann:secret".getBytes(StandardCharsets.UTF_8)));
         // The leader expands "auth" from the identities that the client's server forwards.
         List<AclEntry> acl = List.of(ACL.get(0), new AclEntry(AclEntry.ALL, "auth", ""));
-        ok(client, Op.SET_ACL, Requests.setAcl(top + "/stat", acl, 0));
+        client.ok(Op.SET_ACL, Requests.setAcl(top + "/stat", acl, 0));
         assertThat(client.call(Op.CREATE, Requests.create(top, DATA, 0)).err()).isEqualTo(ErrorCode.NODE_EXISTS.code());
         created.add(top + "/ttl");
     }
@@ -112,9 +112,9 @@ final class EveryWrite {
         String quota = "/zookeeper/quota" + top;
         byte[] limits = "count=1000,bytes=-1".getBytes(StandardCharsets.UTF_8);
         byte[] usage = "count=0,bytes=0".getBytes(StandardCharsets.UTF_8);
-        ok(client, Op.CREATE, Requests.create(quota, DATA, 0));
-        ok(client, Op.CREATE, Requests.create(quota + "/zookeeper_limits", limits, 0));
-        ok(client, Op.CREATE, Requests.create(quota + "/zookeeper_stats", usage, 0));
+        client.ok(Op.CREATE, Requests.create(quota, DATA, 0));
+        client.ok(Op.CREATE, Requests.create(quota + "/zookeeper_limits", limits, 0));
+        client.ok(Op.CREATE, Requests.create(quota + "/zookeeper_stats", usage, 0));
         create(client, Op.CREATE, top + "/counted", 0);
     }
 
@@ -125,7 +125,7 @@ final class EveryWrite {
                 new Part(Op.CREATE2, Requests.create(top + "/with", DATA, 0)));
         assertThat(results).extracting(MultiResult::op).containsExactly(OpCode.CREATE, OpCode.CREATE2);
         NodeStat stored = NodeStat.read(
-                ok(client, Op.EXISTS, Requests.read(top + "/with", false)).in());
+                client.ok(Op.EXISTS, Requests.read(top + "/with", false)).in());
         assertThat(((ServerReply.Create2Reply) results.get(1).body()).stat().czxid())
                 .isEqualTo(stored.czxid());
     }
@@ -135,13 +135,13 @@ final class EveryWrite {
         try (RawClient moved = RawClient.resume(ensemble.server(sid).port(), session, 0)) {
             assertThat(moved.session().id()).isEqualTo(session.id());
             create(moved, Op.CREATE, top + "/moved", 0);
-            ok(moved, Op.CLOSE_SESSION, Requests.EMPTY);
+            moved.ok(Op.CLOSE_SESSION, Requests.EMPTY);
         }
     }
 
     private void expectEffects(long sid, String top) throws IOException {
         try (RawClient client = RawClient.session(ensemble.server(sid).port())) {
-            ok(client, Op.SYNC, Requests.path("/"));
+            client.ok(Op.SYNC, Requests.path("/"));
             for (String gone : List.of("/ephemeral", "/deleted", "/refused", "/m/ephemeral", "/m/deleted")) {
                 assertThat(client.call(Op.EXISTS, Requests.read(top + gone, false))
                                 .err())
@@ -149,25 +149,19 @@ final class EveryWrite {
                         .isEqualTo(ErrorCode.NO_NODE.code());
             }
             for (String restricted : List.of("/stat", "/m/container/ttl")) {
-                Reply reply = ok(client, Op.GET_ACL, Requests.path(top + restricted));
+                Reply reply = client.ok(Op.GET_ACL, Requests.path(top + restricted));
                 assertThat(reply.in().vector(AclEntry::read)).isEqualTo(ACL);
             }
-            ok(client, Op.CLOSE_SESSION, Requests.EMPTY);
+            client.ok(Op.CLOSE_SESSION, Requests.EMPTY);
         }
     }
 
     private void create(RawClient client, int type, String path, int flags) throws IOException {
-        created.add(ok(client, type, Requests.create(path, DATA, flags)).in().string());
+        created.add(client.ok(type, Requests.create(path, DATA, flags)).in().string());
     }
 
     static List<MultiResult> multi(RawClient client, Part... parts) throws IOException {
-        Reply reply = ok(client, Op.MULTI, Requests.multi(List.of(parts)));
+        Reply reply = client.ok(Op.MULTI, Requests.multi(List.of(parts)));
         return ServerReply.MultiReply.read(reply.in()).results();
-    }
-
-    static Reply ok(RawClient client, int type, Requests.Body body) throws IOException {
-        Reply reply = client.call(type, body);
-        assertThat(reply.err()).as("the error of a request of type %d", type).isZero();
-        return reply;
     }
 }

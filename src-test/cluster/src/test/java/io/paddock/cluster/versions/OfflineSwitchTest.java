@@ -1,7 +1,6 @@
 package io.paddock.cluster.versions;
 
 import static io.paddock.cluster.versions.EveryWrite.multi;
-import static io.paddock.cluster.versions.EveryWrite.ok;
 import static io.paddock.cluster.versions.Versions.LIMIT;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -107,7 +106,7 @@ class OfflineSwitchTest {
 
         switchTo(paddock);
         try (RawClient client = RawClient.session(ensemble.server(1).port())) {
-            ok(client, Op.CREATE2, Requests.create("/newer", null, 0));
+            client.ok(Op.CREATE2, Requests.create("/newer", null, 0));
         }
         eventually(
                 LIMIT,
@@ -145,10 +144,10 @@ class OfflineSwitchTest {
     /** Sends the writes that 3.4 knows. Returns a session that owns an ephemeral znode. */
     private RawClient.Session write(String top) throws IOException {
         try (RawClient client = RawClient.session(ensemble.server(1).port())) {
-            ok(client, Op.CREATE, Requests.create(top, null, 0));
+            client.ok(Op.CREATE, Requests.create(top, null, 0));
             for (int i = 0; i < 10; i++) {
                 String path = top + "/" + i;
-                ok(client, Op.CREATE, Requests.create(path, null, 0));
+                client.ok(Op.CREATE, Requests.create(path, null, 0));
                 assertThat(multi(
                                 client,
                                 new Part(Op.CHECK, Requests.pathAndNumber(path, 0)),
@@ -157,10 +156,10 @@ class OfflineSwitchTest {
                                         Op.SET_DATA, Requests.setData(path, path.getBytes(StandardCharsets.UTF_8), 0))))
                         .extracting(MultiResult::err)
                         .containsOnly(0);
-                ok(client, Op.DELETE, Requests.delete(path + "/deleted", 0));
+                client.ok(Op.DELETE, Requests.delete(path + "/deleted", 0));
                 acknowledged.add(path);
             }
-            ok(client, Op.CREATE, Requests.create(top + "/ephemeral", null, EPHEMERAL));
+            client.ok(Op.CREATE, Requests.create(top + "/ephemeral", null, EPHEMERAL));
             return client.session();
         }
     }
@@ -176,7 +175,7 @@ class OfflineSwitchTest {
         try (RawClient client = RawClient.resume(ensemble.server(2).port(), session, 0)) {
             assertThat(client.session().id()).isEqualTo(session.id());
             assertThat(usersZnodes()).isEqualTo(before);
-            ok(client, Op.CLOSE_SESSION, Requests.EMPTY);
+            client.ok(Op.CLOSE_SESSION, Requests.EMPTY);
         }
     }
 }

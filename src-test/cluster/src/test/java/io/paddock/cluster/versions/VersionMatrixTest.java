@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,19 +89,19 @@ class VersionMatrixTest {
             for (int i = 0; i < writes; i++) {
                 assertThat(client.receiveReply().err()).isZero();
             }
-            EveryWrite.ok(client, Op.CLOSE_SESSION, Requests.EMPTY);
+            client.ok(Op.CLOSE_SESSION, Requests.EMPTY);
         }
     }
 
     private static void reconfigurable(ServerSetup setup) {
         Versions.configure(setup);
-        setup.keepConfiguration().config("reconfigEnabled", "true").config("skipACL", "yes");
+        setup.keepConfiguration().reconfigurable();
     }
 
     /** Replaces the followers and then the leader. Returns what was acknowledged, and the ephemeral znode of the writer's session. */
     private List<String> roll(Installation next, Scribe scribe, EveryWrite writes) throws Exception {
         long leader = ensemble.leader();
-        List<Long> followers = othersThan(leader);
+        List<Long> followers = ensemble.othersThan(leader);
         long first = followers.get(0);
         long second = followers.get(1);
 
@@ -143,11 +142,11 @@ class VersionMatrixTest {
         eventually(LIMIT, () -> {
             try (RawClient client = RawClient.session(ensemble.server(through).port())) {
                 if (!configuration(client).contains(line)) {
-                    EveryWrite.ok(client, Op.RECONFIG, Requests.reconfig(line, null, null, -1));
+                    client.ok(Op.RECONFIG, Requests.reconfig(line, null, null, -1));
                 }
             }
         });
-        eventually(LIMIT, () -> assertThat(ensemble.mode(sid)).isEqualTo(role.replace("participant", "follower")));
+        ensemble.awaitMode(sid, role.replace("participant", "follower"), LIMIT);
         for (long each : ensemble.sids()) {
             eventually(LIMIT, () -> {
                 try (RawClient client = RawClient.session(ensemble.server(each).port())) {
@@ -158,7 +157,7 @@ class VersionMatrixTest {
     }
 
     private static String configuration(RawClient client) throws IOException {
-        return EveryWrite.ok(client, Op.GET_DATA, Requests.read("/zookeeper/config", false))
+        return client.ok(Op.GET_DATA, Requests.read("/zookeeper/config", false))
                 .in()
                 .string();
     }
@@ -186,9 +185,9 @@ class VersionMatrixTest {
     /** The leader logs that create alone and dies. The other servers then elect a leader, as servers of that installation. */
     private void loseLeaderWith(String orphan, Installation survivors) throws Exception {
         long leader = ensemble.leader();
-        List<Long> others = othersThan(leader);
+        List<Long> others = ensemble.othersThan(leader);
         try (RawClient client = RawClient.session(ensemble.server(leader).port())) {
-            EveryWrite.ok(client, Op.CREATE, Requests.create(orphan.replace("orphan", "before-"), null, 0));
+            client.ok(Op.CREATE, Requests.create(orphan.replace("orphan", "before-"), null, 0));
             for (long sid : others) {
                 ensemble.server(sid).hang(); // The leader would notice a kill at once.
             }
@@ -199,9 +198,7 @@ class VersionMatrixTest {
                             .isTrue());
             ensemble.server(leader).kill();
         }
-        for (long sid : others) {
-            ensemble.server(sid).kill();
-        }
+        ensemble.kill(others);
         for (long sid : others) {
             ensemble.replace(sid, survivors);
             ensemble.server(sid).begin();
@@ -254,11 +251,5 @@ class VersionMatrixTest {
         ensemble.start(LIMIT);
         String log = ensemble.server(witness).log().substring(before);
         assertThat(Sync.shownBy(log)).as(log).isEqualTo(sync);
-    }
-
-    private List<Long> othersThan(long sid) {
-        List<Long> others = new ArrayList<>(ensemble.sids());
-        assertThat(others.remove(Long.valueOf(sid))).as("a leader exists").isTrue();
-        return others;
     }
 }

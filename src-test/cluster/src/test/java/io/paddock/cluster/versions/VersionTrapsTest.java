@@ -1,7 +1,6 @@
 package io.paddock.cluster.versions;
 
 import static io.paddock.cluster.versions.EveryWrite.multi;
-import static io.paddock.cluster.versions.EveryWrite.ok;
 import static io.paddock.cluster.versions.Versions.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -123,7 +122,7 @@ class VersionTrapsTest {
                 sender.send(Op.PING, Requests.EMPTY);
                 sender.receive(); // Depending on the version: an error, only the ping's response, or the end of the
                 // connection.
-                ok(other, Op.CREATE, Requests.create("/after" + type, null, 0));
+                other.ok(Op.CREATE, Requests.create("/after" + type, null, 0));
             }
         }
         Contents.expectRunningEqual(ensemble, List.of("/after" + Op.CHECK, "/after" + Op.DELETE_CONTAINER));
@@ -157,7 +156,7 @@ class VersionTrapsTest {
             for (int type : List.of(Op.RECONFIG, Op.CREATE, Op.MULTI)) {
                 assertThat(client.call(type, Requests.EMPTY).err()).isEqualTo(ErrorCode.MARSHALLING_ERROR.code());
             }
-            ok(client, Op.CREATE, Requests.create("/after", null, 0));
+            client.ok(Op.CREATE, Requests.create("/after", null, 0));
         }
     }
 
@@ -201,7 +200,7 @@ class VersionTrapsTest {
         assumeFalse(zooKeeper.hasDigests(), "needs a ZooKeeper version that writes no digests");
         startPair(zooKeeper, zooKeeper);
         try (RawClient client = session(FOLLOWER)) {
-            ok(client, Op.CREATE, Requests.create("/differs", null, 0));
+            client.ok(Op.CREATE, Requests.create("/differs", null, 0));
         }
         for (long sid : List.of(LEADER, FOLLOWER)) {
             ensemble.server(sid).stop();
@@ -210,7 +209,7 @@ class VersionTrapsTest {
         DataFiles.of(ensemble, FOLLOWER).shiftTimeOf("/differs");
         startPair();
         try (RawClient client = session(FOLLOWER)) {
-            ok(client, Op.CREATE, Requests.create("/after", null, 0));
+            client.ok(Op.CREATE, Requests.create("/after", null, 0));
         }
         assertThat(ensemble.running()).containsExactly(FOLLOWER, LEADER);
         Contents.expectRunningEqual(ensemble, List.of("/differs", "/after"));

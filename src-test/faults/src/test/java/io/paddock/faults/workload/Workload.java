@@ -14,16 +14,12 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Several writers against one server, through any number of its lives: {@link #resume} when it serves, {@link #begin},
  * {@link #expectEnd} before it is ended in whatever way, {@link #join}, and from the start. Owned by the test's thread.
  */
 public final class Workload {
-
-    private static final Pattern ZXID = Pattern.compile("Zxid: 0x([0-9a-f]+)");
 
     private final int port;
     private final Tally tally;
@@ -42,7 +38,7 @@ public final class Workload {
 
     /** Connects every writer, the server having been started, and checks that everything is there and nothing else. */
     public void resume() throws IOException {
-        assertThat(serverZxid()).as("last zxid of the server").isGreaterThanOrEqualTo(tally.lastZxid());
+        assertThat(FourLetterWord.zxid(port)).as("last zxid of the server").isGreaterThanOrEqualTo(tally.lastZxid());
         for (Writer writer : writers) {
             writer.resume(port);
         }
@@ -106,24 +102,6 @@ public final class Workload {
             failures.stream().skip(1).forEach(first::addSuppressed);
             throw first;
         }
-    }
-
-    /** Ends the connections; the sessions live on. */
-    public void disconnect() throws IOException {
-        for (Writer writer : writers) {
-            writer.disconnect();
-        }
-    }
-
-    /** The highest zxid that was acknowledged. */
-    public long lastZxid() {
-        return tally.lastZxid();
-    }
-
-    private long serverZxid() throws IOException {
-        Matcher found = ZXID.matcher(FourLetterWord.ask(port, "srvr"));
-        assertThat(found.find()).isTrue();
-        return Long.parseLong(found.group(1), 16);
     }
 
     /** What was written, in figures. */

@@ -149,9 +149,4 @@ final class Writer {
     Optional<String> root() {
         return acknowledged.nodes.isEmpty() ? Optional.empty() : Optional.of(acknowledged.root);
     }
-
-    /** Closes the connection; the session lives on. */
-    void disconnect() throws IOException {
-        client.close();
-    }
 }

@@ -6,14 +6,12 @@ import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,10 +70,8 @@ class LeaderChangesTest {
         ensemble = TestEnsemble.of(directory, Collections.nCopies(4, Installation.paddock()), 1, setup -> {
             int adminPort = FreePorts.one();
             adminPorts.add(adminPort);
-            setup.config("admin.enableServer", "true")
-                    .config("admin.serverPort", Integer.toString(adminPort))
-                    .config("reconfigEnabled", "true")
-                    .config("skipACL", "yes")
+            setup.adminServer(adminPort)
+                    .reconfigurable()
                     .property("paddock.leaderSilenceMs", "2000")
                     .keepConfiguration();
         });
@@ -179,13 +175,8 @@ class LeaderChangesTest {
     }
 
     private void transferLeadership(long leader) throws IOException, InterruptedException {
-        URI command =
-                URI.create("http://127.0.0.1:" + adminPorts.get((int) leader - 1) + "/commands/transfer_leadership");
-        HttpRequest request = HttpRequest.newBuilder(command)
-                .header("Authorization", "digest operator:secret")
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
-        HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        String url = "http://127.0.0.1:" + adminPorts.get((int) leader - 1) + "/commands/transfer_leadership";
+        HttpResponse<String> response = Http.post(url, "Authorization", "digest operator:secret");
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
@@ -14,9 +16,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.client.FourLetterWordMain;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,8 +35,6 @@ class ClassNamesTest {
 
     @TempDir
     private Path directory;
-
-    private record Outcome(int code, String out, String err) {}
 
     /** The hashes are those of the original, which does not run without a library for web servers. */
     @Test
@@ -72,7 +70,7 @@ class ClassNamesTest {
         Outcome apaches = run(Installation.apache(), words[0], arguments);
         Outcome ours = run(Installation.paddock(), words[0], arguments);
         assertThat(ours.out().strip()).isEqualTo(apaches.out().strip()).isNotEmpty();
-        assertThat(ours.code()).isEqualTo(apaches.code());
+        assertThat(ours.exitCode()).isEqualTo(apaches.exitCode());
     }
 
     @Test
@@ -88,7 +86,7 @@ class ClassNamesTest {
         }
         String closed = Integer.toString(FreePorts.one());
         Outcome nobody = run(Installation.paddock(), WORD, "127.0.0.1", closed, "srvr");
-        assertThat(nobody.code()).isEqualTo(1);
+        assertThat(nobody.exitCode()).isEqualTo(1);
         assertThat(nobody.err()).contains(closed);
     }
 
@@ -97,13 +95,17 @@ class ClassNamesTest {
     void aStandaloneServerTakesPortFolderTickAndConnections(String program) throws Exception {
         int port = FreePorts.one();
         Path data = directory.resolve("data");
-        Process server = begin(Installation.paddock(), program, Integer.toString(port), data.toString(), "2500", "7");
+        Process server = java(Installation.paddock(), program, Integer.toString(port), data.toString(), "2500", "7")
+                .builder()
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("out").toFile())
+                .start();
         try {
             eventually(LIMIT, () -> assertThat(FourLetterWord.ask(port, "srvr")).contains("Mode: standalone"));
             assertThat(FourLetterWord.ask(port, "conf"))
                     .contains("tickTime=2500\n", "maxClientCnxns=7\n", "dataDir=" + data.resolve("version-2"));
         } finally {
-            end(server);
+            server.destroyForcibly().waitFor();
         }
     }
 
@@ -112,7 +114,7 @@ class ClassNamesTest {
     void whatAStandaloneServerCannotTakeEndsItAsInZooKeeper(String arguments) throws Exception {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ", -1);
         Outcome ours = run(Installation.paddock(), SERVER, words);
-        assertThat(ours.code()).isEqualTo(2);
+        assertThat(ours.exitCode()).isEqualTo(2);
         assertThat(ours.err())
                 .isEqualTo(run(Installation.apache(), SERVER, words).err())
                 .isNotEmpty();
@@ -121,7 +123,7 @@ class ClassNamesTest {
     @Test
     void theShellAndTheVersionAreFoundWhereScriptsLook() throws Exception {
         assertThat(run(Installation.paddock(), ZOOKEEPER + "ZooKeeperMain", "--help"))
-                .satisfies(shell -> assertThat(shell.code()).isZero())
+                .satisfies(shell -> assertThat(shell.exitCode()).isZero())
                 .satisfies(shell -> assertThat(shell.out()).contains("-server"));
         assertThat(Installation.paddock().classPath()).anyMatch(jar -> jar.endsWith("zookeeper-3.9.5.jar"));
     }
@@ -135,24 +137,14 @@ class ClassNamesTest {
     }
 
     private Outcome run(Installation installation, String program, String... arguments) throws Exception {
-        Process process = begin(installation, program, arguments);
-        try {
-            assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        } finally {
-            end(process);
-        }
-        return new Outcome(
-                process.exitValue(),
-                Files.readString(directory.resolve("out")),
-                Files.readString(directory.resolve("err")));
+        return java(installation, program, arguments).within(LIMIT).run();
     }
 
     /** Without a log, which both write to where the answers go. */
-    private Process begin(Installation installation, String program, String... arguments) throws IOException {
+    private Program java(Installation installation, String program, String... arguments) throws IOException {
         Path quiet = Files.writeString(
                 directory.resolve("quiet.xml"), "<configuration><root level=\"OFF\"/></configuration>");
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Program java = Program.java(
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -161,17 +153,9 @@ class ClassNamesTest {
                 "-Dzookeeper.4lw.commands.whitelist=*",
                 "-cp",
                 installation.classPathArgument(),
-                program));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectOutput(directory.resolve("out").toFile())
-                .redirectError(directory.resolve("err").toFile());
-        builder.environment().put("LC_ALL", "C.UTF-8");
-        return builder.start();
-    }
-
-    private static void end(Process process) throws InterruptedException {
-        process.destroyForcibly().waitFor();
+                program,
+                arguments);
+        java.builder().directory(directory.toFile());
+        return java.env("LC_ALL", "C.UTF-8");
     }
 }

@@ -3,16 +3,13 @@ package io.paddock.interop.habits;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +42,6 @@ class DashboardsTest {
     @TempDir
     private Path directory;
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, Map<String, String>> expected = expected();
 
     @Test
@@ -88,9 +84,7 @@ class DashboardsTest {
     private Map<String, String> shown(ServerProcess server) throws IOException, InterruptedException {
         Matcher port = PORT.matcher(server.log());
         assertThat(port.find()).isTrue();
-        URI page = URI.create("http://127.0.0.1:" + port.group(1) + "/metrics");
-        String text = http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString())
-                .body();
+        String text = Http.get("http://127.0.0.1:" + port.group(1) + "/metrics").body();
         Map<String, String> families = new HashMap<>();
         for (String family : text.split("(?m)^# TYPE ", -1)) {
             String[] head = family.lines().findFirst().orElse("").split(" ", -1);

@@ -3,6 +3,7 @@ package io.paddock.interop.habits;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,9 +102,7 @@ class KeptHistoryTest {
         for (int i = 0; i < starts; i++) {
             try (ServerProcess server = setup(installation).start();
                     RawClient client = RawClient.session(server.port())) {
-                assertThat(client.call(Op.CREATE, Requests.create("/n-", null, 2))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/n-", null, 2));
                 server.stop();
             }
         }
@@ -120,9 +118,6 @@ class KeptHistoryTest {
     }
 
     private SortedSet<String> files() throws IOException {
-        try (Stream<Path> files = Files.list(data())) {
-            return new TreeSet<>(
-                    files.map(file -> file.getFileName().toString()).toList());
-        }
+        return new TreeSet<>(FileTree.names(data()));
     }
 }

@@ -6,7 +6,6 @@ import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
-import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
@@ -19,7 +18,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SortedSet;
@@ -92,10 +90,10 @@ class NonAsciiPasswordsTest {
                     byte[] login = LOGINS.get(i);
                     String path = "/bytes-" + locale + "-" + i;
                     try (RawClient client = loggedIn(server, login)) {
-                        ok(client, Op.CREATE, Requests.create(path, login, List.of(ofBytes(login)), 0));
-                        ok(client, Op.GET_DATA, Requests.read(path, false));
-                        ok(client, Op.SET_DATA, Requests.setData(path, login, 0));
-                        ok(client, Op.SET_ACL, Requests.setAcl(path, List.of(ofBytes(login)), 0));
+                        client.ok(Op.CREATE, Requests.create(path, login, List.of(ofBytes(login)), 0));
+                        client.ok(Op.GET_DATA, Requests.read(path, false));
+                        client.ok(Op.SET_DATA, Requests.setData(path, login, 0));
+                        client.ok(Op.SET_ACL, Requests.setAcl(path, List.of(ofBytes(login)), 0));
                     }
                     try (RawClient other = loggedIn(server, utf8("u:other"))) {
                         assertThat(other.call(Op.GET_DATA, Requests.read(path, false))
@@ -111,22 +109,21 @@ class NonAsciiPasswordsTest {
     @Test
     void membersWithDifferentCharsetsKnowTheSameOwners() throws IOException {
         Iterator<String> locales = List.of("C", "C.UTF-8", "C").iterator();
-        List<Installation> members = Collections.nCopies(3, Installation.paddock());
         try (TestEnsemble ensemble =
-                TestEnsemble.of(directory, members, 0, setup -> setup.wrappedIn("env", "LC_ALL=" + locales.next()))) {
+                TestEnsemble.ofThree(directory, setup -> setup.wrappedIn("env", "LC_ALL=" + locales.next()))) {
             ensemble.start(Duration.ofSeconds(60));
             for (long writer : ensemble.sids()) {
                 String path = "/of-" + writer;
                 try (RawClient client = loggedIn(ensemble.server(writer), LOGINS.get(0))) {
-                    ok(client, Op.CREATE, Requests.create(path, null, List.of(new AclEntry(31, "auth", "")), 0));
-                    assertThat(ok(client, Op.GET_ACL, Requests.path(path)).in().vector(AclEntry::read))
+                    client.ok(Op.CREATE, Requests.create(path, null, List.of(new AclEntry(31, "auth", "")), 0));
+                    assertThat(client.ok(Op.GET_ACL, Requests.path(path)).in().vector(AclEntry::read))
                             .hasSize(1);
                 }
                 for (long reader : ensemble.sids()) {
                     try (RawClient client = loggedIn(ensemble.server(reader), LOGINS.get(0))) {
-                        ok(client, Op.SYNC, Requests.path(path));
-                        ok(client, Op.GET_DATA, Requests.read(path, false));
-                        ok(client, Op.SET_DATA, Requests.setData(path, null, -1));
+                        client.ok(Op.SYNC, Requests.path(path));
+                        client.ok(Op.GET_DATA, Requests.read(path, false));
+                        client.ok(Op.SET_DATA, Requests.setData(path, null, -1));
                     }
                 }
             }
@@ -147,8 +144,8 @@ class NonAsciiPasswordsTest {
             for (int i = 0; i < LOGINS.size(); i++) {
                 try (RawClient client = loggedIn(server, LOGINS.get(i))) {
                     String path = path(installation, locale, i);
-                    ok(client, Op.CREATE, Requests.create(path, null, List.of(new AclEntry(31, "auth", "")), 0));
-                    written.add(ok(client, Op.GET_ACL, Requests.path(path)).in().vector(AclEntry::read) + " is of "
+                    client.ok(Op.CREATE, Requests.create(path, null, List.of(new AclEntry(31, "auth", "")), 0));
+                    written.add(client.ok(Op.GET_ACL, Requests.path(path)).in().vector(AclEntry::read) + " is of "
                             + whoAmI(client));
                 }
             }
@@ -159,8 +156,7 @@ class NonAsciiPasswordsTest {
 
     /** In no order, as there. */
     private static SortedSet<String> whoAmI(RawClient client) throws IOException {
-        return new TreeSet<>(
-                ok(client, Op.WHO_AM_I, Requests.EMPTY).in().vector(in -> in.string() + ":" + in.string()));
+        return new TreeSet<>(client.ok(Op.WHO_AM_I, Requests.EMPTY).in().vector(in -> in.string() + ":" + in.string()));
     }
 
     private static void readAll(ServerProcess server, Installation writer, String writerLocale, String locale)
@@ -183,14 +179,8 @@ class NonAsciiPasswordsTest {
 
     private static RawClient loggedIn(ServerProcess server, byte[] login) throws IOException {
         RawClient client = RawClient.session(server.port());
-        ok(client, Op.AUTH, Requests.auth("digest", login));
+        client.ok(Op.AUTH, Requests.auth("digest", login));
         return client;
-    }
-
-    private static Reply ok(RawClient client, int type, Requests.Body body) throws IOException {
-        Reply reply = client.call(type, body);
-        assertThat(reply.err()).as("error of operation %d", type).isZero();
-        return reply;
     }
 
     private ServerProcess start(Installation installation, String locale) throws IOException {

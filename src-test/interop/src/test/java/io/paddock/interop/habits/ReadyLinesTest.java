@@ -38,7 +38,7 @@ class ReadyLinesTest {
         try (ServerProcess server =
                 ServerSetup.of(Installation.underTest(), directory).prepared()) {
             server.begin();
-            eventually(SOON, () -> assertThat(server.log()).contains(line));
+            server.awaitLog(SOON, line);
             RawClient.session(server.port()).close();
         }
     }

@@ -9,7 +9,6 @@ import io.paddock.client.SessionState;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.interop.login.ClientKind.Session;
-import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
@@ -96,8 +95,7 @@ class PasswordLoginTest {
 
     /** A server waits only briefly for its appender, so a response can arrive before the log line. */
     private static void awaitLog(ServerProcess server, String text) {
-        Eventually.eventually(
-                Duration.ofSeconds(30), () -> assertThat(server.log()).contains(text));
+        server.awaitLog(Duration.ofSeconds(30), text);
     }
 
     private static ServerProcess server(String name) {
@@ -162,16 +160,11 @@ class PasswordLoginTest {
                         .config("allowSaslFailedClients", "true")
                         .start();
                 RawClient client = RawClient.session(server.port())) {
-            assertThat(client.call(OpCode.SASL.code(), Requests.sasl(new byte[0]))
-                            .err())
-                    .isZero();
+            client.ok(OpCode.SASL.code(), Requests.sasl(new byte[0]));
             byte[] nonsense = "username=\"bob\",realm=\"elsewhere\"".getBytes(StandardCharsets.UTF_8);
-            Reply refused = client.call(OpCode.SASL.code(), Requests.sasl(nonsense));
-            assertThat(refused.err()).isZero();
+            Reply refused = client.ok(OpCode.SASL.code(), Requests.sasl(nonsense));
             assertThat(refused.body()).as("no token").containsExactly(-1, -1, -1, -1);
-            assertThat(client.call(OpCode.EXISTS.code(), Requests.read("/", false))
-                            .err())
-                    .isZero();
+            client.ok(OpCode.EXISTS.code(), Requests.read("/", false));
             assertThat(client.call(OpCode.WHO_AM_I.code(), Requests.EMPTY).body())
                     .asString(StandardCharsets.UTF_8)
                     .contains("127.0.0.1")

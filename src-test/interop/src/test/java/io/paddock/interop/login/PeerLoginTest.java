@@ -120,8 +120,7 @@ class PeerLoginTest {
             ensemble.awaitServing(LIMIT);
             ServerProcess stranger = ensemble.server(3);
             stranger.begin();
-            Eventually.eventually(
-                    LIMIT, () -> assertThat(stranger.log()).contains("rejected this server's DIGEST-MD5 credentials"));
+            stranger.awaitLog(LIMIT, "rejected this server's DIGEST-MD5 credentials");
             assertThat(ensemble.mode(3)).isNull();
             Eventually.eventually(
                     LIMIT,

@@ -3,13 +3,13 @@ package io.paddock.interop.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,26 +46,12 @@ class ShellLoginTest {
     /** What one call prints on both streams. */
     private static String shell(String section, String... arguments) throws Exception {
         Path jaas = Files.writeString(directory.resolve("client.conf"), section);
-        List<String> command = Stream.concat(
-                        Stream.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-Djava.security.auth.login.config=" + jaas,
-                                "-cp",
-                                Installation.paddock().classPathArgument(),
-                                "io.paddock.client.cli.Main",
-                                "-server",
-                                server.connectString()),
-                        Stream.of(arguments))
-                .toList();
-        Path output = directory.resolve("shell.out");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        process.waitFor();
-        return Files.readString(output);
+        String classPath = Installation.paddock().classPathArgument();
+        List<String> options =
+                List.of("-XX:TieredStopAtLevel=1", "-Djava.security.auth.login.config=" + jaas, "-cp", classPath);
+        return Program.java(options, "io.paddock.client.cli.Main", "-server", server.connectString(), arguments)
+                .runMerged()
+                .out();
     }
 
     private static String bob(String password) {

@@ -2,6 +2,7 @@ package io.paddock.tests.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The table of ZooKeeper's advisories in {@code SECURITY.md} cites tests as its evidence. */
@@ -32,9 +32,7 @@ class AdvisoriesTest {
                 "src-test/interop",
                 "src-test/faults",
                 "src-test/cluster")) {
-            try (Stream<Path> files = Files.walk(root.resolve(module + "/src/test/java"))) {
-                files.forEach(sources::add);
-            }
+            sources.addAll(FileTree.walk(root.resolve(module + "/src/test/java")));
         }
         List<MatchResult> cited = TEST.matcher(Files.readString(root.resolve("SECURITY.md")))
                 .results()

@@ -2,6 +2,7 @@ package io.paddock.tests.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -20,7 +21,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -115,14 +115,12 @@ class CitationsTest {
         sources().forEach(source -> names.add(source.getFileName().toString().replaceFirst("\\.\\w+$", "")));
         List<String> lost = new ArrayList<>();
         assertThat(Files.readString(PAGES.resolve(HAZARDS + ".md"))).containsPattern(KEEPERS);
-        try (Stream<Path> pages = Files.list(PAGES)) {
-            for (Path page : pages.toList()) {
-                KEEPERS.matcher(Files.readString(page))
-                        .results()
-                        .flatMap(keepers -> KEEPER.matcher(keepers.group()).results())
-                        .filter(keeper -> !isNamed(keeper, names))
-                        .forEach(keeper -> lost.add(page.getFileName() + ": " + keeper.group()));
-            }
+        for (Path page : FileTree.list(PAGES)) {
+            KEEPERS.matcher(Files.readString(page))
+                    .results()
+                    .flatMap(keepers -> KEEPER.matcher(keepers.group()).results())
+                    .filter(keeper -> !isNamed(keeper, names))
+                    .forEach(keeper -> lost.add(page.getFileName() + ": " + keeper.group()));
         }
         assertThat(lost).as("classes and mutations that are gone").isEmpty();
     }

@@ -2,6 +2,7 @@ package io.paddock.tests.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,9 +93,7 @@ class ManualTest {
     }
 
     private static List<Path> pagesBelow(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(DocLinksTest::isPage).sorted().toList();
-        }
+        return FileTree.walk(directory).stream().filter(DocLinksTest::isPage).toList();
     }
 
     /** Returns the index and the pages that it lists, directly or through the index of a subdirectory. */

@@ -2,13 +2,13 @@ package io.paddock.tests.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,12 +34,11 @@ class ModuleDescriptorsTest {
                         .filter(line -> line.startsWith("exports ") && !line.contains(".shaded."))
                         .toList();
         Path root = Installation.repository().resolve(sources + "/src/main/java");
-        try (Stream<Path> files = Files.walk(root)) {
-            assertThat(exported)
-                    .hasSameElementsAs(files.filter(file -> file.endsWith("package-info.java"))
-                            .map(file -> root.relativize(file.getParent()).toString())
-                            .map(directory -> "exports " + directory.replace(File.separatorChar, '.') + ";")
-                            .toList());
-        }
+        assertThat(exported)
+                .hasSameElementsAs(FileTree.walk(root).stream()
+                        .filter(file -> file.endsWith("package-info.java"))
+                        .map(file -> root.relativize(file.getParent()).toString())
+                        .map(directory -> "exports " + directory.replace(File.separatorChar, '.') + ";")
+                        .toList());
     }
 }

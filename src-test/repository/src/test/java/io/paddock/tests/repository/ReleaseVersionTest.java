@@ -2,9 +2,9 @@ package io.paddock.tests.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,14 +49,12 @@ class ReleaseVersionTest {
         List<String> versions = new ArrayList<>();
         Set<String> commits = new HashSet<>();
         Path lib = ROOT.resolve("server/target/paddock/lib");
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(lib, "{paddock,zookeeper}-*.jar")) {
-            for (Path file : files) {
-                try (JarFile jar = new JarFile(file.toFile())) {
-                    Attributes manifest = jar.getManifest().getMainAttributes();
-                    versions.add(manifest.getValue("Implementation-Version"));
-                    commits.add(manifest.getValue("Git-Commit"));
-                    assertThat(manifest.getValue("Git-Commit")).as("%s", file).matches("[0-9a-f]{40}(-dirty)?|unknown");
-                }
+        for (Path file : FileTree.list(lib, "{paddock,zookeeper}-*.jar")) {
+            try (JarFile jar = new JarFile(file.toFile())) {
+                Attributes manifest = jar.getManifest().getMainAttributes();
+                versions.add(manifest.getValue("Implementation-Version"));
+                commits.add(manifest.getValue("Git-Commit"));
+                assertThat(manifest.getValue("Git-Commit")).as("%s", file).matches("[0-9a-f]{40}(-dirty)?|unknown");
             }
         }
         assertThat(versions).containsOnly(Installation.projectVersion());

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The software bill of materials of the distribution. */
@@ -31,12 +30,10 @@ class SbomTest {
         assertThat(sbom.get("bomFormat").asText()).isEqualTo("CycloneDX");
         List<String> listed = new ArrayList<>();
         sbom.get("components").forEach(component -> listed.add(jarOf(component)));
-        try (Stream<Path> files = Files.list(home.resolve("lib"))) {
-            // The jar with ZooKeeper's name is a part of paddock-tools.
-            assertThat(files.map(file -> file.getFileName().toString())
-                            .filter(name -> name.endsWith(".jar") && !name.startsWith("zookeeper-")))
-                    .containsExactlyInAnyOrderElementsOf(listed);
-        }
+        // The jar with ZooKeeper's name is a part of paddock-tools.
+        assertThat(FileTree.names(home.resolve("lib")).stream()
+                        .filter(name -> name.endsWith(".jar") && !name.startsWith("zookeeper-")))
+                .containsExactlyInAnyOrderElementsOf(listed);
     }
 
     private static String jarOf(JsonNode component) {

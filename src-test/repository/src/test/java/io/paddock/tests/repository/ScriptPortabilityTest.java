@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -51,13 +52,7 @@ class ScriptPortabilityTest {
     @Test
     void bashParsesEveryScript() throws IOException, InterruptedException {
         for (Path script : SCRIPTS.keySet()) {
-            Process bash = new ProcessBuilder(
-                            Bash.executable().toString(),
-                            "-n",
-                            ROOT.resolve(script).toString())
-                    .start();
-            String errors = new String(bash.getErrorStream().readAllBytes(), ISO_8859_1);
-            assertThat(bash.waitFor()).as("%s", errors).isZero();
+            Program.of(Bash.executable(), "-n", ROOT.resolve(script)).succeed();
         }
     }
 

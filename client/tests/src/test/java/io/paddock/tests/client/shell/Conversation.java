@@ -3,6 +3,8 @@ package io.paddock.tests.client.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -48,13 +50,9 @@ final class Conversation implements AutoCloseable {
 
     static boolean hasTerminals() {
         try {
-            Process probe = new ProcessBuilder("script", "--version").start();
-            return probe.waitFor() == 0
-                    && new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("util-linux");
+            Outcome probe = Program.of("script", "--version").run();
+            return probe.exitCode() == 0 && probe.out().contains("util-linux");
         } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }
@@ -158,11 +156,6 @@ final class Conversation implements AutoCloseable {
         });
     }
 
-    /** What is on the screen behind what was awaited. */
-    String sinceThen() {
-        return screen().substring(read);
-    }
-
     int awaitExit() throws IOException {
         try {
             assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
@@ -173,10 +166,6 @@ final class Conversation implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-    }
-
-    void endInput() throws IOException {
-        keyboard.close();
     }
 
     @Override

@@ -159,8 +159,7 @@ class JsonTest {
         server.close();
         server = ServerSetup.of(Installation.paddock(), folder.resolve("member"))
                 .soleVoter()
-                .config("reconfigEnabled", "true")
-                .config("skipACL", "yes")
+                .reconfigurable()
                 .start();
         assertThat(run("reconfig -remove 1").err().lines())
                 .singleElement()

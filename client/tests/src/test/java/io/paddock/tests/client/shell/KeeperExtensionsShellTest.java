@@ -9,10 +9,8 @@ import io.paddock.client.Transaction;
 import io.paddock.common.Acl;
 import io.paddock.testing.TestServer;
 import io.paddock.testing.TestSetup;
+import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,10 +79,6 @@ class KeeperExtensionsShellTest {
     }
 
     private static long requests(TestServer server) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            String text = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            return Long.parseLong(text.replaceAll("(?s).*Received: (\\d+).*", "$1"));
-        }
+        return Long.parseLong(FourLetterWord.srvr(server.port(), "Received"));
     }
 }

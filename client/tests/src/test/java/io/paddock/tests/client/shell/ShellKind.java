@@ -3,14 +3,15 @@ package io.paddock.tests.client.shell;
 import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.NativeAccess;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Whose shell. */
 enum ShellKind {
@@ -54,7 +55,7 @@ enum ShellKind {
     private static List<String> java(
             Installation whose, String classPath, List<String> archive, List<String> flags, String main) {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Program.JAVA.toString(),
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -81,26 +82,9 @@ enum ShellKind {
     ShellOutcome run(Path folder, List<String> lines, String... arguments) throws IOException {
         Path in = Files.createTempFile(folder, "in", "");
         Files.writeString(in, String.join("\n", lines) + (lines.isEmpty() ? "" : "\n"));
-        Path out = Files.createTempFile(folder, "out", "");
-        Path err = Files.createTempFile(folder, "err", "");
-        List<String> command =
-                Stream.concat(command().stream(), Stream.of(arguments)).toList();
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectInput(in.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
-        builder.environment().put("LC_ALL", LOCALE);
-        Process process = builder.start();
-        try {
-            if (!process.waitFor(90, TimeUnit.SECONDS)) {
-                throw new AssertionError("the shell has not ended; so far it said\n" + Files.readString(out));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            process.destroyForcibly();
-        }
-        return new ShellOutcome(process.exitValue(), Files.readString(out), Files.readString(err));
+        Program shell = Program.of(command(), arguments).env("LC_ALL", LOCALE);
+        shell.builder().redirectInput(in.toFile());
+        Outcome outcome = shell.within(Duration.ofSeconds(90)).run();
+        return new ShellOutcome(outcome.exitCode(), outcome.out(), outcome.err());
     }
 }

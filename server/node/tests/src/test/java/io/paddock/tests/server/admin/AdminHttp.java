@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.ServerProcess;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -36,22 +34,8 @@ final class AdminHttp {
         });
     }
 
-    static HttpResponse<String> send(HttpRequest request) throws IOException {
-        return send(request, HttpResponse.BodyHandlers.ofString());
-    }
-
-    static <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws IOException {
-        try {
-            return HttpClient.newHttpClient().send(request, body);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the response", e);
-        }
-    }
-
     static JsonNode fields(String url, String command) throws IOException {
-        HttpResponse<String> answer =
-                send(HttpRequest.newBuilder(URI.create(url + "/" + command)).build());
+        HttpResponse<String> answer = Http.get(url + "/" + command);
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/json");
         return new ObjectMapper().readTree(answer.body());

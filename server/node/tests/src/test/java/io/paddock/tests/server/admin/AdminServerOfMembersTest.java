@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -11,8 +12,6 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,9 +68,7 @@ class AdminServerOfMembersTest {
     }
 
     private static ServerSetup withAdminServer(ServerSetup setup) {
-        return setup.config("admin.enableServer", "true")
-                .config("admin.serverAddress", "127.0.0.1")
-                .config("admin.serverPort", Integer.toString(FreePorts.one()));
+        return setup.adminServer(FreePorts.one()).config("admin.serverAddress", "127.0.0.1");
     }
 
     @Test
@@ -91,11 +88,9 @@ class AdminServerOfMembersTest {
                         .as(field)
                         .isEqualTo(AdminHttp.fields(apaches, "leader").get(field));
             }
-            HttpRequest restore = HttpRequest.newBuilder(URI.create(ours + "/restore"))
-                    .header("Authorization", "digest any:body")
-                    .POST(HttpRequest.BodyPublishers.noBody())
-                    .build();
-            assertThat(AdminHttp.send(restore).statusCode()).isEqualTo(409);
+            assertThat(Http.post(ours + "/restore", "Authorization", "digest any:body")
+                            .statusCode())
+                    .isEqualTo(409);
             assertThat(AdminHttp.fields(ours, "zabstate").get("myid").asInt()).isEqualTo(2);
             assertThat(AdminHttp.fields(ours, "voting_view").findValues("election_addresses"))
                     .isEqualTo(AdminHttp.fields(apaches, "voting_view").findValues("election_addresses"))

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -65,7 +66,7 @@ class AdminServerTest {
         }
 
         HttpResponse<String> get(String path) throws IOException {
-            return AdminHttp.send(HttpRequest.newBuilder(URI.create(url + path)).build());
+            return Http.get(url + path);
         }
 
         JsonNode fields(String command) throws IOException {
@@ -173,7 +174,7 @@ class AdminServerTest {
         HttpRequest take = HttpRequest.newBuilder(URI.create(ours.url + "/snapshot"))
                 .header("Authorization", "digest any:body")
                 .build();
-        HttpResponse<byte[]> taken = AdminHttp.send(take, HttpResponse.BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> taken = Http.send(take, HttpResponse.BodyHandlers.ofByteArray());
         assertThat(taken.statusCode()).isEqualTo(200);
         assertThat(taken.headers().firstValue("last_zxid")).hasValue("0x12f");
         assertThat(taken.headers().firstValueAsLong("snapshot_size")).hasValue(taken.body().length);
@@ -185,7 +186,7 @@ class AdminServerTest {
                     .POST(HttpRequest.BodyPublishers.ofByteArray(taken.body()))
                     .build();
             assertThat(new ObjectMapper()
-                            .readTree(AdminHttp.send(restore).body())
+                            .readTree(Http.send(restore).body())
                             .get("last_zxid")
                             .asLong())
                     .isEqualTo(0x12f);
@@ -196,15 +197,12 @@ class AdminServerTest {
     @Test
     void passwordsAreHiddenFromWhoeverReachesThePort() throws IOException {
         ServerSetup setup = ServerSetup.of(Installation.underTest(), directory.resolve("secretive"))
-                .config("admin.enableServer", "true")
-                .config("admin.serverPort", "0")
+                .adminServer(0)
                 .config("ssl.quorum.keyStore.password", "hush-hush");
         try (ServerProcess server = setup.start()) {
             String url = AdminHttp.urlOf(server);
             for (String command : new String[] {"sysp", "icfg"}) {
-                assertThat(AdminHttp.send(HttpRequest.newBuilder(URI.create(url + "/" + command))
-                                        .build())
-                                .body())
+                assertThat(Http.get(url + "/" + command).body())
                         .contains("ssl.quorum.keyStore.password", "***")
                         .doesNotContain("hush-hush");
             }

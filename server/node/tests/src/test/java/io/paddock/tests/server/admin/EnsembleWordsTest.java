@@ -78,9 +78,7 @@ class EnsembleWordsTest {
     private static TestEnsemble start(Installation installation, String name) throws IOException {
         TestEnsemble ensemble =
                 TestEnsemble.of(directory.resolve(name), Collections.nCopies(4, installation), 1, setup -> {});
-        for (long sid : ensemble.sids()) {
-            ensemble.server(sid).begin();
-        }
+        ensemble.begin(ensemble.sids());
         return ensemble;
     }
 

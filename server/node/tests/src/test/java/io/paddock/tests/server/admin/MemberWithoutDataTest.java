@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.ServerProcess;
@@ -90,9 +91,8 @@ class MemberWithoutDataTest {
 
     private static void configure(ServerSetup setup, String superHash) {
         setup.shortLived()
-                .config("admin.enableServer", "true")
+                .adminServer(FreePorts.one())
                 .config("admin.serverAddress", "127.0.0.1")
-                .config("admin.serverPort", Integer.toString(FreePorts.one()))
                 .property("zookeeper.DigestAuthenticationProvider.superDigest", "super:" + superHash);
     }
 
@@ -113,7 +113,7 @@ class MemberWithoutDataTest {
     }
 
     private static HttpResponse<String> console(ServerProcess member, String request) throws IOException {
-        return AdminHttp.send(
+        return Http.send(
                 HttpRequest.newBuilder(URI.create(AdminHttp.urlOf(member)).resolve("/console/api/" + request))
                         .header("x-paddock-console", "none")
                         .build());
@@ -130,8 +130,6 @@ class MemberWithoutDataTest {
 
     private static HttpResponse<String> get(ServerProcess member, String command, String authorization)
             throws IOException {
-        return AdminHttp.send(HttpRequest.newBuilder(URI.create(AdminHttp.urlOf(member) + "/" + command))
-                .header("Authorization", authorization)
-                .build());
+        return Http.get(AdminHttp.urlOf(member) + "/" + command, "Authorization", authorization);
     }
 }

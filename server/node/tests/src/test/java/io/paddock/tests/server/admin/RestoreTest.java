@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -21,12 +23,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -50,20 +50,19 @@ class RestoreTest {
 
     private ServerSetup setup(Installation release, String name) throws IOException {
         return ServerSetup.of(release, directory.resolve(name))
-                .config("admin.enableServer", "true")
+                .adminServer(FreePorts.one())
                 .config("admin.serverAddress", "127.0.0.1")
-                .config("admin.rateLimiterIntervalInMS", "0")
-                .config("admin.serverPort", Integer.toString(FreePorts.one()));
+                .config("admin.rateLimiterIntervalInMS", "0");
     }
 
     private static byte[] snapshot(ServerProcess server) throws IOException {
-        HttpResponse<byte[]> taken = AdminHttp.send(request(server, "snapshot").build(), BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> taken = Http.send(request(server, "snapshot").build(), BodyHandlers.ofByteArray());
         assertThat(taken.statusCode()).isEqualTo(200);
         return taken.body();
     }
 
     private static HttpResponse<String> restore(ServerProcess server, byte[] snapshot) throws IOException {
-        return AdminHttp.send(request(server, "restore")
+        return Http.send(request(server, "restore")
                 .header("Content-Type", "application/octet-stream")
                 .POST(BodyPublishers.ofByteArray(snapshot))
                 .build());
@@ -130,7 +129,7 @@ class RestoreTest {
             // This port opens behind that of the clients, and the log has the line of an earlier start.
             Eventually.eventually(
                     Duration.ofSeconds(30),
-                    () -> AdminHttp.send(request(server, "ruok").build()));
+                    () -> Http.send(request(server, "ruok").build()));
             assertThat(restore(server, former()).statusCode()).isEqualTo(200);
             try (RawClient client = RawClient.session(server.port())) {
                 assertThat(has(client, "/after")).isTrue();
@@ -152,9 +151,7 @@ class RestoreTest {
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }
-        try (Stream<Path> files = Files.list(folder)) {
-            return Files.readAllBytes(files.findFirst().orElseThrow());
-        }
+        return Files.readAllBytes(FileTree.list(folder).get(0));
     }
 
     @Test
@@ -195,13 +192,10 @@ class RestoreTest {
         try (Socket socket = new Socket(url.getHost(), url.getPort())) {
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             Eventually.eventually(Duration.ofSeconds(20), () -> {
-                try (DirectoryStream<Path> uploads = Files.newDirectoryStream(data, "restore-*.part")) {
-                    List<Path> files = new ArrayList<>();
-                    uploads.forEach(files::add);
-                    assertThat(files).hasSize(1);
-                    assertThat(Files.getPosixFilePermissions(files.get(0)))
-                            .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-                }
+                List<Path> files = FileTree.list(data, "restore-*.part");
+                assertThat(files).hasSize(1);
+                assertThat(Files.getPosixFilePermissions(files.get(0)))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             });
         }
     }

@@ -77,11 +77,8 @@ class ServerLogTest {
             try (RawClient client = RawClient.open(server.port())) {
                 session = client.connect(Requests.connectNew(200));
             }
-            eventually(
-                    LIMIT,
-                    () -> assertThat(server.log())
-                            .contains("Expiring session 0x" + Long.toHexString(session.id())
-                                    + ", timeout of 200ms exceeded"));
+            server.awaitLog(
+                    LIMIT, "Expiring session 0x" + Long.toHexString(session.id()) + ", timeout of 200ms exceeded");
             eventually(
                     LIMIT,
                     () -> assertThat(FourLetterWord.ask(server.port(), "mntr"))
@@ -98,9 +95,7 @@ class ServerLogTest {
             quota(client, "/soft", "count=2,bytes=-1");
             quota(client, "/hard", "count=-1,bytes=-1=;countHardLimit=1");
             for (int i = 0; i < 5; i++) {
-                assertThat(client.call(Op.CREATE, Requests.create("/soft/" + i, null, 0))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/soft/" + i, null, 0));
             }
             assertThat(client.call(Op.CREATE, Requests.create("/hard/x", null, 0))
                             .err())

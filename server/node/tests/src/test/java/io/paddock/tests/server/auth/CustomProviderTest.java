@@ -111,12 +111,7 @@ class CustomProviderTest {
     }
 
     private static long metric(TestServer at, String name) throws IOException {
-        return FourLetterWord.ask(at.port(), "mntr")
-                .lines()
-                .filter(line -> line.startsWith("zk_" + name + "\t"))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf('\t') + 1)))
-                .findFirst()
-                .orElseThrow();
+        return FourLetterWord.metric(at.port(), "zk_" + name);
     }
 
     @Test
@@ -124,8 +119,7 @@ class CustomProviderTest {
         try (RawClient alice = RawClient.session(server.port());
                 RawClient other = RawClient.session(server.port())) {
             assertThat(authenticate(alice, "scripted", "alice,127.0.0.1")).isEqualTo(ErrorCode.OK);
-            assertThat(alice.call(Op.CREATE, create("/alice", "auth", "")).err())
-                    .isZero();
+            alice.ok(Op.CREATE, create("/alice", "auth", ""));
             assertThat(read(alice, "/alice")).isEqualTo(ErrorCode.OK);
 
             assertThat(authenticate(other, "scripted", "Alice,super,alice2")).isEqualTo(ErrorCode.OK);

@@ -61,15 +61,13 @@ class ProviderMigrationTest {
             follower.begin();
             Eventually.eventually(Duration.ofSeconds(60), () -> {
                 try (RawClient probe = RawClient.session(follower.port())) {
-                    assertThat(probe.call(Op.SYNC, Requests.path("/")).err()).isZero();
+                    probe.ok(Op.SYNC, Requests.path("/"));
                 }
                 assertThat(follower.ask("srvr")).contains("Mode: follower");
             });
             try (RawClient client = RawClient.session(follower.port())) {
                 List<AclEntry> acl = List.of(new AclEntry(AclEntry.ALL, "scripted", "operators"));
-                assertThat(client.call(Op.CREATE, Requests.create("/a", new byte[0], acl, 0))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/a", new byte[0], acl, 0));
                 assertThat(write(client)).isEqualTo(ErrorCode.NO_AUTH);
                 client.call(Op.AUTH, Requests.auth("scripted", "alice,operators".getBytes(UTF_8)));
                 assertThat(write(client)).isEqualTo(ErrorCode.OK);

@@ -6,11 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,11 +86,7 @@ final class Browser implements AutoCloseable {
     }
 
     private static URI tab(int port) throws IOException, InterruptedException {
-        HttpRequest list = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/json/list"))
-                .build();
-        String tabs = HttpClient.newHttpClient()
-                .send(list, HttpResponse.BodyHandlers.ofString())
-                .body();
+        String tabs = Http.get("http://127.0.0.1:" + port + "/json/list").body();
         for (JsonNode one : JSON.readTree(tabs)) {
             if (one.get("type").asText().equals("page")) {
                 return URI.create(one.get("webSocketDebuggerUrl").asText());

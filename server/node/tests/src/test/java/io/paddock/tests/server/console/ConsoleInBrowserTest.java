@@ -159,12 +159,10 @@ class ConsoleInBrowserTest {
         browser.type("after");
         browser.click("button", "Save");
         browser.sees(DETAILS, "after");
-        assertThat(client.call(Op.GET_DATA, Requests.read("/edit", false)).err())
-                .isZero();
+        client.ok(Op.GET_DATA, Requests.read("/edit", false));
         browser.click("button.danger", "Delete");
         browser.sees("document.querySelector('dialog').innerText", "1 znode below it will be deleted, too.");
-        assertThat(client.call(Op.EXISTS, Requests.read("/edit/below", false)).err())
-                .isZero();
+        client.ok(Op.EXISTS, Requests.read("/edit/below", false));
         browser.click("dialog button", "Delete 2 znodes");
         Eventually.eventually(
                 LIMIT,
@@ -216,8 +214,7 @@ class ConsoleInBrowserTest {
         browser.click("dialog button", "Delete");
 
         browser.sees("document.querySelector('dialog').innerText", "Nothing was deleted.");
-        assertThat(client.call(Op.EXISTS, Requests.read("/growing/late", false)).err())
-                .isZero();
+        client.ok(Op.EXISTS, Requests.read("/growing/late", false));
         browser.click("dialog button", "Delete 2 znodes");
         browser.sees("String(document.querySelector('dialog'))", "null");
     }

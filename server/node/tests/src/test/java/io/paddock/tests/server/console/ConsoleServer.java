@@ -1,7 +1,5 @@
 package io.paddock.tests.server.console;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.Transaction;
@@ -9,15 +7,14 @@ import io.paddock.testing.TestServer;
 import io.paddock.testing.TestSetup;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A server in this process, with its console. Owned by the test that closes it. */
@@ -74,11 +71,7 @@ final class ConsoleServer implements AutoCloseable {
 
     static String http(int port, String line, String headers) throws IOException {
         String request = line + " HTTP/1.1\r\n" + headers.replace("¶", "\r\n") + "\r\nConnection: close\r\n\r\n";
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(20_000);
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return Http.raw(port, request, Duration.ofSeconds(20));
     }
 
     String connectString() {
@@ -104,18 +97,10 @@ final class ConsoleServer implements AutoCloseable {
 
     /** Runs one command of the real shell, which must succeed. */
     void shell(String... command) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                Installation.paddock().classPathArgument(),
-                "io.paddock.client.cli.Main",
-                "-server",
-                connectString()));
-        line.addAll(List.of(command));
-        Process shell = new ProcessBuilder(line).redirectErrorStream(true).start();
-        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(shell.waitFor()).as(output).isZero();
+        List<String> options =
+                List.of("-XX:TieredStopAtLevel=1", "-cp", Installation.paddock().classPathArgument());
+        Program.java(options, "io.paddock.client.cli.Main", "-server", connectString(), command)
+                .succeed();
     }
 
     @Override

@@ -13,21 +13,16 @@ import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,25 +58,7 @@ class HttpsTest {
 
     /** @param own the certificate that is shown; null for none */
     private SSLContext context(Path own) throws IOException, GeneralSecurityException {
-        return context(own, trusted);
-    }
-
-    static SSLContext context(Path own, Path trusted) throws IOException, GeneralSecurityException {
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(load(trusted));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(own == null ? null : load(own), TestAuthority.PASSWORD.toCharArray());
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
-    }
-
-    private static KeyStore load(Path file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(file)) {
-            store.load(in, TestAuthority.PASSWORD.toCharArray());
-        }
-        return store;
+        return TestAuthority.context(own, trusted);
     }
 
     private HttpResponse<String> ask(ConsoleServer server, String scheme, Path own)

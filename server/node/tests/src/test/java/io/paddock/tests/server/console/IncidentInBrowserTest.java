@@ -10,6 +10,7 @@ import io.paddock.server.admin.Version;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import java.io.IOException;
@@ -214,9 +215,7 @@ class IncidentInBrowserTest {
                 Client watcher = client(1, "watcher")) {
             silent.connect(Requests.connectNew(4_000));
             silent.call(Op.AUTH, Requests.auth("digest", "<b>worker:secret".getBytes(StandardCharsets.UTF_8)));
-            assertThat(silent.call(Op.CREATE, Requests.create("/lock", new byte[0], 1))
-                            .err())
-                    .isZero();
+            silent.ok(Op.CREATE, Requests.create("/lock", new byte[0], 1));
             watcher.blocking().sync("/");
             logIn();
             Eventually.eventually(
@@ -303,24 +302,14 @@ class IncidentInBrowserTest {
 
     /** Pastes a command into a shell, as an operator would. */
     private static void run(String command) throws IOException, InterruptedException {
-        ProcessBuilder shell = new ProcessBuilder(
-                "bash",
-                "-c",
+        String script =
                 "paddock() { \"$JAVA\" -XX:TieredStopAtLevel=1 io.paddock.server.command.PaddockMain \"$@\"; }; "
-                        + command + " --apply --server 127.0.0.1:" + ensemble.clientPort(1) + " --auth-file \"$AUTH\"");
-        shell.environment().put("LC_ALL", "C.UTF-8");
-        shell.environment()
-                .put(
-                        "JAVA",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        shell.environment().put("CLASSPATH", Installation.paddock().classPathArgument());
-        shell.environment()
-                .put(
-                        "AUTH",
-                        Files.writeString(directory.resolve("auth"), "digest admin:secret\n")
-                                .toString());
-        Process process = shell.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+                        + command + " --apply --server 127.0.0.1:" + ensemble.clientPort(1) + " --auth-file \"$AUTH\"";
+        Program.of("bash", "-c", script)
+                .env("LC_ALL", "C.UTF-8")
+                .env("JAVA", Program.JAVA)
+                .env("CLASSPATH", Installation.paddock().classPathArgument())
+                .env("AUTH", Files.writeString(directory.resolve("auth"), "digest admin:secret\n"))
+                .succeed();
     }
 }

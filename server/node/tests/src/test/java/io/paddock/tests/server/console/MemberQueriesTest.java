@@ -70,10 +70,10 @@ class MemberQueriesTest {
                 ServerSocketFactory.getDefault(),
                 ensemble.adminPort(4),
                 Map.of(FakeMember.GET, redirect.formatted(ensemble.clientPort(6)))));
-        SSLContext other = HttpsTest.context(foreign, trusted);
+        SSLContext other = TestAuthority.context(foreign, trusted);
         impostor = started(new FakeMember(other.getServerSocketFactory(), ensemble.adminPort(5), Map.of()));
         http = HttpClient.newBuilder()
-                .sslContext(HttpsTest.context(null, trusted))
+                .sslContext(TestAuthority.context(null, trusted))
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         try (Client client = Client.open("127.0.0.1:" + ensemble.clientPort(1))) {

@@ -63,9 +63,7 @@ class PolicyOfServerTest {
                 RawClient root = server.client();
                 Page page = new Page(server.url())) {
             root.call(Op.AUTH, Requests.auth("digest", "super:test".getBytes(StandardCharsets.UTF_8)));
-            assertThat(root.call(Op.CREATE, Requests.create("/hidden", new byte[1], 1))
-                            .err())
-                    .isZero();
+            root.ok(Op.CREATE, Requests.create("/hidden", new byte[1], 1));
             root.call(Op.GET_DATA, Requests.read("/hidden", true));
 
             for (Word word : Word.values()) {
@@ -95,9 +93,7 @@ class PolicyOfServerTest {
     void theAccessCommandReportsAndExplains() throws Exception {
         try (ConsoleServer server = start("mode audit\n" + OWN + "end", "");
                 RawClient client = server.client()) {
-            assertThat(client.call(Op.CREATE, Requests.create("/other", null, 0))
-                            .err())
-                    .isZero();
+            client.ok(Op.CREATE, Requests.create("/other", null, 0));
             client.call(Op.GET_DATA, Requests.read("/apps/own", false));
 
             assertThat(ask(server, "mntr"))
@@ -137,7 +133,7 @@ class PolicyOfServerTest {
                 assertThat(ask(server, "mntr")).contains("access_policy_reload_failed\t1\n");
             });
             assertThat(PolicyStatus.parse(ask(server, "peer"))).isEqualTo(new PolicyStatus(false, fingerprint, true));
-            assertThat(client.call(Op.PING, Requests.EMPTY).err()).isZero();
+            client.ok(Op.PING, Requests.EMPTY);
 
             Files.writeString(file, "mode enforce\nnetwork 10.0.0.0/8\nend");
             client.awaitEnd();

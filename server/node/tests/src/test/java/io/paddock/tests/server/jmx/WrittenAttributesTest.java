@@ -72,7 +72,7 @@ class WrittenAttributesTest {
                 second.readLimit(Duration.ofSeconds(8)); // Less than what ends any silent connection.
                 second.awaitEnd();
             }
-            assertThat(first.call(Op.EXISTS, Requests.read("/", false)).err()).isZero();
+            first.ok(Op.EXISTS, Requests.read("/", false));
             set("MaxClientCnxnsPerHost", 0);
             assertThat(knock(5_000)).isNotNull();
         }
@@ -100,9 +100,7 @@ class WrittenAttributesTest {
             for (int i = 0; i < 100; i++) {
                 assertThat(client.receiveReply().err()).isZero();
             }
-            assertThat(client.call(Op.SET_DATA, Requests.setData("/", new byte[499_000], -1))
-                            .err())
-                    .isZero();
+            client.ok(Op.SET_DATA, Requests.setData("/", new byte[499_000], -1));
             client.send(Op.SET_DATA, Requests.setData("/", new byte[500_000], -1));
             client.awaitEnd();
         }

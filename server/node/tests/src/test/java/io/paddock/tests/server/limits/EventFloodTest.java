@@ -57,7 +57,7 @@ class EventFloodTest {
                 RawClient writer = RawClient.session(server.port())) {
             flood(server, writer, 200);
 
-            assertThat(writer.call(Op.EXISTS, Requests.read(LONG, false)).err()).isZero();
+            writer.ok(Op.EXISTS, Requests.read(LONG, false));
         }
     }
 
@@ -77,8 +77,6 @@ class EventFloodTest {
             watcher.call(Op.ADD_WATCH, Requests.pathAndNumber("/", RECURSIVE));
         }
         Requests.Part change = new Requests.Part(Op.SET_DATA, Requests.setData(LONG, new byte[1], -1));
-        assertThat(writer.call(Op.MULTI, Requests.multi(Collections.nCopies(CHANGES, change)))
-                        .err())
-                .isZero();
+        writer.ok(Op.MULTI, Requests.multi(Collections.nCopies(CHANGES, change)));
     }
 }

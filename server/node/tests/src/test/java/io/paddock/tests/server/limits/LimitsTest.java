@@ -46,11 +46,11 @@ class LimitsTest {
             assertThat(first.session().id()).isNotZero();
             assertThat(second.session().id()).isNotZero();
             assertThat(third.connect(Requests.connectNew(RawClient.TIMEOUT_MS))).isNull();
-            assertThat(monitored(server, "connection_rejected")).isEqualTo("1");
-            assertThat(monitored(server, "cnt_connection_token_deficit")).isEqualTo("2");
-            assertThat(monitored(server, "max_connection_token_deficit")).isEqualTo("2");
-            assertThat(monitored(server, "connection_drop_probability")).isEqualTo("0.0");
-            eventually(SOON, () -> assertThat(server.log()).contains("Connection throttle rejected connection"));
+            assertThat(monitored(server, "connection_rejected")).isEqualTo(1);
+            assertThat(monitored(server, "cnt_connection_token_deficit")).isEqualTo(2);
+            assertThat(monitored(server, "max_connection_token_deficit")).isEqualTo(2);
+            assertThat(server.ask("mntr").lines()).contains("zk_connection_drop_probability\t0.0");
+            server.awaitLog(SOON, "Connection throttle rejected connection");
         }
     }
 
@@ -63,13 +63,11 @@ class LimitsTest {
                         .start();
                 RawClient client = RawClient.session(server.port())) {
             for (int i = 0; i < 5; i++) {
-                assertThat(client.call(Op.CREATE, Requests.create("/n" + i, new byte[4_000], 0))
-                                .err())
-                        .isZero();
+                client.ok(Op.CREATE, Requests.create("/n" + i, new byte[4_000], 0));
             }
             client.send(Op.CREATE, Requests.create("/larger", new byte[6_000], 0));
             client.awaitEnd();
-            assertThat(monitored(server, "large_requests_rejected")).isEqualTo("1");
+            assertThat(monitored(server, "large_requests_rejected")).isEqualTo(1);
             try (RawClient again = RawClient.resume(server.port(), client.session(), 0)) {
                 assertThat(again.session().id()).isEqualTo(client.session().id());
                 assertThat(again.call(Op.EXISTS, Requests.read("/larger", false))
@@ -93,9 +91,8 @@ class LimitsTest {
                 assertThat(reply.xid()).isEqualTo(xid);
                 assertThat(reply.err()).isZero();
             }
-            assertThat(monitored(server, "throttled_ops")).isEqualTo("0");
-            assertThat(Long.parseLong(monitored(server, "request_throttle_wait_count")))
-                    .isPositive();
+            assertThat(monitored(server, "throttled_ops")).isEqualTo(0);
+            assertThat(monitored(server, "request_throttle_wait_count")).isPositive();
         }
     }
 
@@ -108,8 +105,7 @@ class LimitsTest {
             client.sendAll(pipelined(400));
             eventually(
                     SOON,
-                    () -> assertThat(Long.parseLong(monitored(server, "packets_received")))
-                            .isGreaterThanOrEqualTo(401));
+                    () -> assertThat(monitored(server, "packets_received")).isGreaterThanOrEqualTo(401));
             server.stop();
             int answered = 0;
             while (client.receiveReply() != null) {
@@ -130,13 +126,10 @@ class LimitsTest {
             }
             Reply children = client.call(Op.GET_CHILDREN, Requests.read("/parent", false));
             assertThat(children.in().int32()).isEqualTo(300);
-            eventually(
-                    SOON,
-                    () -> assertThat(server.log())
-                            .contains("The reply to GET_CHILDREN of /parent has " + (16 + children.body().length)
-                                    + " bytes"));
+            server.awaitLog(
+                    SOON, "The reply to GET_CHILDREN of /parent has " + (16 + children.body().length) + " bytes");
             client.call(Op.SET_DATA, Requests.setData("/parent", new byte[19_900], -1));
-            eventually(SOON, () -> assertThat(server.log()).contains("The data written to /parent has 19900 bytes"));
+            server.awaitLog(SOON, "The data written to /parent has 19900 bytes");
         }
     }
 
@@ -153,12 +146,7 @@ class LimitsTest {
     }
 
     /** The value that monitors read under this name. */
-    private static String monitored(ServerProcess server, String name) throws IOException {
-        return FourLetterWord.ask(server.port(), "mntr")
-                .lines()
-                .filter(line -> line.startsWith("zk_" + name + "\t"))
-                .map(line -> line.substring(line.indexOf('\t') + 1))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no zk_" + name));
+    private static long monitored(ServerProcess server, String name) throws IOException {
+        return FourLetterWord.metric(server.port(), "zk_" + name);
     }
 }

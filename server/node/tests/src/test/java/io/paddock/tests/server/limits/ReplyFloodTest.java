@@ -2,7 +2,6 @@ package io.paddock.tests.server.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -97,8 +96,7 @@ class ReplyFloodTest {
             }
             // A burst for each: by the end all are served that are going to be while none takes anything.
             for (int i = 0; i < RETURNING; i++) {
-                assertThat(other.call(Op.EXISTS, Requests.read("/", false)).err())
-                        .isZero();
+                other.ok(Op.EXISTS, Requests.read("/", false));
             }
 
             assertThat(readAll(server, ReplyFloodTest::askForMissedEvents, ReplyFloodTest::eventsBeforeTheReply))
@@ -114,8 +112,7 @@ class ReplyFloodTest {
             flood(server, other, FILL_THE_ROOM);
 
             awaitDisconnectOfStuckClient(server);
-            assertThat(other.call(Op.GET_DATA, Requests.read("/long", false)).err())
-                    .isZero();
+            other.ok(Op.GET_DATA, Requests.read("/long", false));
         }
     }
 
@@ -136,7 +133,7 @@ class ReplyFloodTest {
         for (RawClient reader : readers) {
             sendReads(reader);
         }
-        assertThat(other.call(Op.EXISTS, Requests.read("/long", false)).err()).isZero();
+        other.ok(Op.EXISTS, Requests.read("/long", false));
     }
 
     /**
@@ -166,10 +163,7 @@ class ReplyFloodTest {
     }
 
     private static void awaitDisconnectOfStuckClient(ServerProcess server) {
-        Eventually.eventually(
-                Duration.ofSeconds(25),
-                () -> assertThat(server.log())
-                        .contains("large responses to other clients are waiting for that memory"));
+        server.awaitLog(Duration.ofSeconds(25), "large responses to other clients are waiting for that memory");
     }
 
     private static byte[] nextFrame(RawClient reader) throws IOException {

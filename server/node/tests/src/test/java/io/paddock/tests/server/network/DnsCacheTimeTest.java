@@ -3,12 +3,11 @@ package io.paddock.tests.server.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -64,30 +63,12 @@ class DnsCacheTimeTest {
                   <root level="INFO"><appender-ref ref="CONSOLE"/></root>
                 </configuration>
                 """);
-        Path classes = Path.of(DnsCachePolicyProgram.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx96m",
-                "-Dlogback.configurationFile=" + log,
-                "--add-exports=java.base/sun.net=ALL-UNNAMED"));
-        command.addAll(options);
-        command.addAll(List.of(
-                "-cp",
-                classes + ":" + Installation.paddock().classPathArgument(),
-                DnsCachePolicyProgram.class.getName()));
-        command.addAll(arguments);
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            process.getOutputStream().close(); // Nobody types anything.
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        } finally {
-            process.destroyForcibly();
-        }
+        Path classes = Program.classPathOf(DnsCachePolicyProgram.class);
+        List<String> flags =
+                List.of("-Xmx96m", "-Dlogback.configurationFile=" + log, "--add-exports=java.base/sun.net=ALL-UNNAMED");
+        String classPath = classes + ":" + Installation.paddock().classPathArgument();
+        Program program =
+                Program.java(flags, options, "-cp", classPath, DnsCachePolicyProgram.class.getName(), arguments);
+        return program.runMerged().out().lines().toList();
     }
 }

@@ -30,8 +30,7 @@ class ForeignAddressTest {
     void theLogNamesTheAddressAndTheKeyAndBlamesNoOtherProcess(String key, String value, String remedy)
             throws IOException {
         ServerSetup setup = ServerSetup.of(Installation.underTest(), directory)
-                .config("admin.enableServer", "true")
-                .config("admin.serverPort", "0")
+                .adminServer(0)
                 .config(
                         "metricsProvider.className",
                         "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")

@@ -15,10 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class MetricsOverTlsTest {
 
-    private static final char[] PASSWORD = TestAuthority.PASSWORD.toCharArray();
     private static final String SERVING = "Serving metrics";
 
     @TempDir
@@ -57,12 +53,7 @@ class MetricsOverTlsTest {
     }
 
     private String scrape(String scheme, boolean withCertificate) throws Exception {
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(KeyStore.getInstance(trusted.toFile(), PASSWORD));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(withCertificate ? KeyStore.getInstance(identity.toFile(), PASSWORD) : null, PASSWORD);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        SSLContext context = TestAuthority.context(withCertificate ? identity : null, trusted);
         HttpRequest request = HttpRequest.newBuilder(URI.create(scheme + "://localhost:" + port + "/metrics"))
                 .build();
         return HttpClient.newBuilder()

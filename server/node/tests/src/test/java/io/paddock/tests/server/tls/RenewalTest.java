@@ -56,21 +56,14 @@ class RenewalTest {
 
             String whole = Files.readString(next);
             Files.writeString(inForce, whole.substring(0, whole.length() / 2));
-            eventually(
-                    SOON,
-                    () -> assertThat(server.log())
-                            .contains("cannot load the changed stores, keeping the previous ones: " + inForce));
+            server.awaitLog(SOON, "cannot load the changed stores, keeping the previous ones: " + inForce);
             assertThat(shown(setup.port, trusted)).isEqualTo("CN=server");
 
             Path old = setup.authority.keyStore(
                     "old.pem",
                     TestAuthority.localhost("CN=old").notAfter(Instant.now().minus(1, ChronoUnit.DAYS)));
             Files.move(old, inForce, StandardCopyOption.REPLACE_EXISTING);
-            eventually(
-                    SOON,
-                    () -> assertThat(server.log())
-                            .contains("keeping the previous ones: the certificate in " + inForce
-                                    + " is not valid today"));
+            server.awaitLog(SOON, "keeping the previous ones: the certificate in " + inForce + " is not valid today");
             assertThat(shown(setup.port, trusted)).isEqualTo("CN=server");
 
             Files.move(next, inForce, StandardCopyOption.REPLACE_EXISTING);

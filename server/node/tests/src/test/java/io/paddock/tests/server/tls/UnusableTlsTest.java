@@ -1,7 +1,6 @@
 package io.paddock.tests.server.tls;
 
 import static io.paddock.tests.server.tls.SecureServer.assertRefused;
-import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
@@ -39,7 +38,7 @@ class UnusableTlsTest {
             assertThat(server.ask("srvr")).contains("Mode: standalone");
             assertRefused(setup.connectString(), null, "this port requires TLS");
             assertRefused(setup.connectString(), tls, "closed the connection");
-            eventually(SOON, () -> assertThat(server.log()).contains("this server cannot load its TLS settings"));
+            server.awaitLog(SOON, "this server cannot load its TLS settings");
             assertThat(server.log())
                     .contains("Wrong password for " + folder.resolve("stores/server.p12"))
                     .contains("ssl.keyStore.passwordPath=***; expected the password with which the store was made")

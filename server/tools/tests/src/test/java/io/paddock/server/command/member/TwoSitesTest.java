@@ -8,21 +8,17 @@ import io.paddock.client.NewNode;
 import io.paddock.client.Reconfiguration;
 import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.StatusParser;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.runtime.PaddockServer;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.EmbeddedMembers;
 import io.paddock.testsupport.FourLetterWord;
-import io.paddock.testsupport.FreePorts;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,32 +39,25 @@ class TwoSitesTest {
     @TempDir
     Path directory;
 
-    private final Map<Integer, Integer> ports = Map.of(1, FreePorts.one(), 2, FreePorts.one(), 3, FreePorts.one());
+    private EmbeddedMembers sites;
+    private final Map<Integer, Path> files = new HashMap<>();
     private final Map<Integer, PaddockServer> servers = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>(Map.of("ZOO_AUTH", "digest super:pw"));
 
     @BeforeEach
     void startAll() throws Exception {
-        StringBuilder common = new StringBuilder(
-                """
-                tickTime=2000
-                initLimit=10
-                syncLimit=5
-                reconfigEnabled=true
-                standaloneEnabled=false
-                admin.enableServer=false
-                4lw.commands.whitelist=*
-                DigestAuthenticationProvider.superDigest=%s
-                """.formatted(AclEntry.digest(0, "super", "pw").id()));
+        sites = new EmbeddedMembers(directory, 1)
+                .set("tickTime", "2000")
+                .set("reconfigEnabled", "true")
+                .set("standaloneEnabled", "false")
+                .set("4lw.commands.whitelist", "*")
+                .set(
+                        "DigestAuthenticationProvider.superDigest",
+                        AclEntry.digest(0, "super", "pw").id());
+        sites.add(2, "observer");
+        sites.add(3, "observer");
         for (int id = 1; id <= 3; id++) {
-            common.append("server.%d=127.0.0.1:%d:%d:%s;%s\n"
-                    .formatted(
-                            id, FreePorts.one(), FreePorts.one(), id == 1 ? "participant" : "observer", address(id)));
-        }
-        for (int id = 1; id <= 3; id++) {
-            Path data = Files.createDirectories(directory.resolve(id + "/data"));
-            Files.writeString(data.resolve("myid"), id + "\n");
-            Files.writeString(data.resolveSibling("zoo.cfg"), common + "dataDir=" + data + "\n");
+            files.put(id, sites.prepareFile(id));
             start(id);
         }
         awaitServing();
@@ -84,7 +73,7 @@ class TwoSitesTest {
     @Test
     void sessionsSurviveAnInterruptedSwitchAndBothLayouts() throws Exception {
         Ensemble original = members();
-        try (Client client = Client.builder(address(1))
+        try (Client client = Client.builder(sites.address(1))
                 .sessionTimeout(Duration.ofSeconds(40))
                 .auth("digest", "super:pw")
                 .open()) {
@@ -128,7 +117,7 @@ class TwoSitesTest {
     void anObserversLagGrowsWithoutALeaderAndSurvivesARestart() throws Exception {
         assertThat(lagMs(1)).isEqualTo(ServerStatus.UNKNOWN);
         for (int id : List.of(2, 3)) {
-            try (Client client = Client.open(address(id))) {
+            try (Client client = Client.open(sites.address(id))) {
                 client.blocking().create(NewNode.persistent("/written" + id));
             }
         }
@@ -157,23 +146,19 @@ class TwoSitesTest {
     private void start(int id) throws Exception {
         Properties flags = new Properties();
         flags.setProperty("paddock.leaderSilenceMs", "10000"); // A busy machine pauses for longer than the default.
-        ConfigResult result = ServerConfigReader.read(directory.resolve(id + "/zoo.cfg"), flags);
+        ConfigResult result = ServerConfigReader.read(files.get(id), flags);
         servers.put(id, new PaddockServer(((ConfigResult.Accepted) result).config(), (thread, cause) -> {}));
         servers.get(id).start();
     }
 
     private void awaitServing() {
-        for (int id : ports.keySet()) {
+        for (int id : files.keySet()) {
             eventually(LIMIT, () -> assertThat(ask(id, "srvr")).contains("Mode: "));
         }
     }
 
-    private String address(int id) {
-        return "127.0.0.1:" + ports.get(id);
-    }
-
     private String ask(int id, String command) throws IOException {
-        return Probe.retryIfClosed(() -> FourLetterWord.ask(ports.get(id), command));
+        return Probe.retryIfClosed(() -> FourLetterWord.ask(sites.clientPort(id), command));
     }
 
     private Ensemble members() throws IOException {
@@ -185,10 +170,7 @@ class TwoSitesTest {
     }
 
     private String run(int exitCode, String command) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int actual = PaddockMain.run(
-                new Terminal(out, out, environment), (command + " --server " + address(2)).split(" ", -1));
-        assertThat(actual).as("%s: %s", command, out).isEqualTo(exitCode);
-        return out.toString(StandardCharsets.UTF_8);
+        return InProcess.merged(environment, (command + " --server " + sites.address(2)).split(" ", -1))
+                .expectExit(exitCode);
     }
 }

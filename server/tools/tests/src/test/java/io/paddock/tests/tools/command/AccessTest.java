@@ -1,6 +1,5 @@
 package io.paddock.tests.tools.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.AccessList;
@@ -8,14 +7,13 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.WatchEvent;
 import io.paddock.common.protocol.AddWatchMode;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
-import java.io.ByteArrayOutputStream;
+import io.paddock.testsupport.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -219,10 +217,9 @@ class AccessTest {
 
     /** Returns the exit code and the output. A space after a comma does not end an argument. */
     private String paddock(String command) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
         Map<String, String> environment =
                 Map.of("ZOO_AUTH", "digest super:power", "PADDOCK_CONFIG", folder + "/0/zoo.cfg");
-        return PaddockMain.run(new Terminal(out, out, environment), command.split("(?<!,) ", -1)) + " "
-                + out.toString(UTF_8);
+        Outcome outcome = InProcess.merged(environment, command.split("(?<!,) ", -1));
+        return outcome.exitCode() + " " + outcome.out();
     }
 }

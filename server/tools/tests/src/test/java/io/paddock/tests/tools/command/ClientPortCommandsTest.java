@@ -12,17 +12,16 @@ import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.protocol.AdminRequest;
 import io.paddock.server.admin.AdminConnection;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
 import io.paddock.server.remote.ClientSettings;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.TestAuthority;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -359,11 +358,9 @@ class ClientPortCommandsTest {
 
     /** Returns the exit code and the output. */
     private String paddock(String credentials, String... arguments) throws Exception {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int code = PaddockMain.run(
-                new Terminal(out, out, Map.of("ZOO_AUTH", credentials, "PADDOCK_CONFIG", config.toString())),
-                arguments);
-        return code + " " + out.toString(UTF_8);
+        Outcome outcome =
+                InProcess.merged(Map.of("ZOO_AUTH", credentials, "PADDOCK_CONFIG", config.toString()), arguments);
+        return outcome.exitCode() + " " + outcome.out();
     }
 
     private AdminConnection connect() throws IOException {

@@ -3,10 +3,10 @@ package io.paddock.tests.tools.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Machine;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

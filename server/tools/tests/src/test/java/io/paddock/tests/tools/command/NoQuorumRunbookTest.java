@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,10 +133,9 @@ class NoQuorumRunbookTest {
     }
 
     private List<Path> filesOf(int id) throws IOException {
-        try (Stream<Path> files = Files.list(server(id).data().resolve("version-2"))) {
-            return files.filter(file -> file.getFileName().toString().matches("(log|snapshot)\\.\\w+|\\w+Epoch"))
-                    .toList();
-        }
+        return FileTree.list(server(id).data().resolve("version-2")).stream()
+                .filter(file -> file.getFileName().toString().matches("(log|snapshot)\\.\\w+|\\w+Epoch"))
+                .toList();
     }
 
     private String run(int id, String... arguments) throws IOException {

@@ -3,17 +3,14 @@ package io.paddock.tests.tools.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.status.StatusParser;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.TestEnsemble;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,10 +131,8 @@ class RecoverTest {
         try (RawClient old = RawClient.resume(port, oldSession, oldToken);
                 RawClient client = RawClient.session(port)) {
             assertThat(old.session().timeoutMs()).as("expired").isZero();
-            assertThat(client.call(Op.EXISTS, Requests.read("/kept", false)).err())
-                    .isZero();
-            assertThat(client.call(Op.CREATE, Requests.create("/lock", null, 1)).err())
-                    .isZero();
+            client.ok(Op.EXISTS, Requests.read("/kept", false));
+            client.ok(Op.CREATE, Requests.create("/lock", null, 1));
             assertThat(client.call(Op.DELETE, Requests.delete("/lock", -1)).zxid())
                     .isGreaterThan(oldToken + (4_096L << 32));
         }
@@ -153,13 +148,7 @@ class RecoverTest {
     }
 
     private String run(long sid, int exitCode, String command) throws InterruptedException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int code = PaddockMain.run(
-                new Terminal(
-                        output, output, Map.of("PADDOCK_CONFIG", config(sid).toString())),
-                command.split(" ", -1));
-        String text = output.toString(StandardCharsets.UTF_8);
-        assertThat(code).as("%s: %s", command, text).isEqualTo(exitCode);
-        return text;
+        return InProcess.merged(Map.of("PADDOCK_CONFIG", config(sid).toString()), command.split(" ", -1))
+                .expectExit(exitCode);
     }
 }

@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.recipes.Lock;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Eventually;
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -51,11 +46,8 @@ class RecoveryRunbookTest {
 
     @BeforeEach
     void start() throws IOException {
-        ensemble = TestEnsemble.of(
-                directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
-                setup -> setup.shortLived().keepConfiguration().config("4lw.commands.whitelist", "*"));
+        ensemble = TestEnsemble.ofThree(
+                directory, setup -> setup.shortLived().keepConfiguration().config("4lw.commands.whitelist", "*"));
         ensemble.start(LIMIT);
         for (long sid : ensemble.sids()) {
             usualFiles.put(sid, Files.readString(config(sid)));
@@ -116,9 +108,7 @@ class RecoveryRunbookTest {
         assertThat(clients.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
         requireWritesOn(1);
-        for (long sid : ensemble.sids()) {
-            ensemble.server(sid).kill();
-        }
+        ensemble.kill(ensemble.sids());
         run(3, 0, "recover --voters 3 --epoch 5000000 --apply");
         run(1, 0, "recover --voters 1 --epoch 5000000 --apply");
         ensemble.server(1).begin();
@@ -146,16 +136,13 @@ class RecoveryRunbookTest {
 
     @Test
     void anEnsembleThatServesAgainKeepsItsWritesWhenTheSurvivorStartsLate() throws Exception {
-        for (long sid : ensemble.sids()) {
-            ensemble.server(sid).kill();
-        }
+        ensemble.kill(ensemble.sids());
         run(1, 0, "recover --voters 1,2,3 --apply");
         ensemble.server(2).begin();
         ensemble.server(3).begin();
         awaitWrites();
         ensemble.server(1).begin();
-        Eventually.eventually(
-                LIMIT, () -> assertThat(ensemble.server(1).log()).contains("has served since paddock recover ran"));
+        ensemble.server(1).awaitLog(LIMIT, "has served since paddock recover ran");
 
         ensemble.server(2).stop();
         assertThat(join(2, 1, 1, "")).contains("add --discard");
@@ -232,13 +219,7 @@ class RecoveryRunbookTest {
     }
 
     private String run(long sid, int exitCode, String command) throws InterruptedException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int code = PaddockMain.run(
-                new Terminal(
-                        output, output, Map.of("PADDOCK_CONFIG", config(sid).toString())),
-                command.split(" ", -1));
-        String text = output.toString(StandardCharsets.UTF_8);
-        assertThat(code).as("%s: %s", command, text).isEqualTo(exitCode);
-        return text;
+        return InProcess.merged(Map.of("PADDOCK_CONFIG", config(sid).toString()), command.split(" ", -1))
+                .expectExit(exitCode);
     }
 }

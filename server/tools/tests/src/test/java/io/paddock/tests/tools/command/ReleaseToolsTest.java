@@ -1,22 +1,19 @@
 package io.paddock.tests.tools.command;
 
-import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.FreePorts;
-import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,15 +44,11 @@ class ReleaseToolsTest {
     @BeforeAll
     static void start() throws IOException {
         current = Installed.below(Files.createDirectory(folder.resolve("current")));
-        ensemble = TestEnsemble.of(
-                Files.createDirectory(folder.resolve("servers")),
-                Collections.nCopies(3, Installation.paddock()),
-                0,
-                setup -> setup.config("admin.enableServer", "true")
-                        .config("admin.serverPort", Integer.toString(FreePorts.one())));
+        ensemble = TestEnsemble.ofThree(
+                Files.createDirectory(folder.resolve("servers")), setup -> setup.adminServer(FreePorts.one()));
         ensemble.start(LIMIT);
         for (long sid : ensemble.sids()) {
-            eventually(LIMIT, () -> assertThat(ensemble.server(sid).log()).contains("Started AdminServer"));
+            ensemble.server(sid).awaitLog(LIMIT, "Started AdminServer");
         }
         refusesNumbers = succeed("--version").contains(" 1.0.0");
         client = Client.open(ensemble.server(1).connectString());

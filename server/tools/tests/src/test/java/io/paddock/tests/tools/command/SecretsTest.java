@@ -17,12 +17,13 @@ import io.paddock.client.ClientException;
 import io.paddock.client.NewNode;
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
@@ -249,9 +250,7 @@ class SecretsTest {
             sessionId = client.session().id();
             plantSessionPassword(client.session().password());
             client.call(Op.AUTH, Requests.auth("digest", "bob:sesame-bob".getBytes(UTF_8)));
-            assertThat(client.call(Op.CREATE, Requests.create(path, DATA.getBytes(UTF_8), List.of(BOB), 0))
-                            .err())
-                    .isZero();
+            client.ok(Op.CREATE, Requests.create(path, DATA.getBytes(UTF_8), List.of(BOB), 0));
             client.call(Op.SET_DATA, Requests.setData(path, DATA.getBytes(UTF_8), 7));
             for (AclEntry entry : List.of(
                     new AclEntry(AclEntry.ALL, "auth", "bob:sesame-auth-entry"),
@@ -279,7 +278,7 @@ class SecretsTest {
             written.put(word + " of " + server.port(), server.ask(word));
         }
         String commands = "http://127.0.0.1:" + adminPorts.get(index) + "/commands/";
-        eventually(LIMIT, () -> assertThat(server.log()).contains("Started AdminServer"));
+        server.awaitLog(LIMIT, "Started AdminServer");
         for (String command : List.of(
                 "conf",
                 "cons",
@@ -424,18 +423,15 @@ class SecretsTest {
     }
 
     private String paddock(String auth, String... arguments) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PaddockMain.run(new Terminal(out, out, Map.of("ZOO_AUTH", auth, "PADDOCK_CONFIG", config)), arguments);
-        written.merge("paddock " + arguments[0], out.toString(UTF_8), String::concat);
-        return out.toString(UTF_8);
+        Outcome outcome = InProcess.merged(Map.of("ZOO_AUTH", auth, "PADDOCK_CONFIG", config), arguments);
+        written.merge("paddock " + arguments[0], outcome.out(), String::concat);
+        return outcome.out();
     }
 
     private void readFiles(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (!file.endsWith("zoo.cfg")) { // The test has written it.
-                    written.put("file " + folder.relativize(file), Files.readString(file, ISO_8859_1));
-                }
+        for (Path file : FileTree.files(directory)) {
+            if (!file.endsWith("zoo.cfg")) { // The test has written it.
+                written.put("file " + folder.relativize(file), Files.readString(file, ISO_8859_1));
             }
         }
     }

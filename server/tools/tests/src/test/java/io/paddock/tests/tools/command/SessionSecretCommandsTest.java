@@ -5,20 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.Word;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.EmbeddedMembers;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
-import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,7 +31,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,8 +95,7 @@ class SessionSecretCommandsTest {
         ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
                 .config("sessionSecretFile", file.toString())
                 .config("audit.enable", "true")
-                .config("admin.enableServer", "true")
-                .config("admin.serverPort", Integer.toString(adminPort));
+                .adminServer(adminPort);
         StringBuilder written = new StringBuilder();
         byte[] password;
         try (ServerProcess server = setup.start();
@@ -129,10 +127,8 @@ class SessionSecretCommandsTest {
         String doctor = paddock("doctor --json " + folder.resolve("zoo.cfg"));
         assertThat(doctor).startsWith("2 ").contains("(sessionSecretFile): line 2");
         written.append(doctor);
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path each : files.filter(Files::isRegularFile).toList()) {
-                written.append(withoutPadding(Files.readAllBytes(each)));
-            }
+        for (Path each : FileTree.files(folder)) {
+            written.append(withoutPadding(Files.readAllBytes(each)));
         }
 
         assertThat(written)
@@ -182,7 +178,7 @@ class SessionSecretCommandsTest {
 
     /** Returns the exit code and the output. */
     private static String paddock(String command) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        return PaddockMain.run(new Terminal(out, out, Map.of()), command.split(" ", -1)) + " " + out.toString(UTF_8);
+        Outcome outcome = InProcess.merged(Map.of(), command.split(" ", -1));
+        return outcome.exitCode() + " " + outcome.out();
     }
 }

@@ -11,8 +11,10 @@ import io.paddock.common.Zxid;
 import io.paddock.server.admin.PeerFacts;
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
@@ -168,9 +170,7 @@ class StatusTest {
             int index = next.getAndIncrement();
             setup.shortLived().config("4lw.commands.whitelist", whitelists.get(index));
             if (observers > 0) {
-                setup.config("admin.enableServer", "true")
-                        .config("admin.serverPort", "0")
-                        .config("admin.commandURL", "/zk");
+                setup.adminServer(0).config("admin.commandURL", "/zk");
             }
             if (linesHaveClientPorts) {
                 writeLines(setup, ports, servers.size() - observers);
@@ -211,8 +211,7 @@ class StatusTest {
     }
 
     private static Result run(Map<String, String> environment, String... arguments) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int exitCode = PaddockMain.run(new Terminal(out, out, environment), arguments);
-        return new Result(exitCode, out.toString(StandardCharsets.UTF_8));
+        Outcome outcome = InProcess.merged(environment, arguments);
+        return new Result(outcome.exitCode(), outcome.out());
     }
 }

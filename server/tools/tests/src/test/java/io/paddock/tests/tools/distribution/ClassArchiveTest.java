@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Installed.Configured;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -50,10 +50,8 @@ class ClassArchiveTest {
         server = paddock.configured("one", "admin.console.enabled=false");
         lib = paddock.home().resolve("lib");
         // Left by whoever has started a server of this build, as the benchmarks do.
-        try (DirectoryStream<Path> archives = Files.newDirectoryStream(lib, "*.jsa")) {
-            for (Path archive : archives) {
-                Files.delete(archive);
-            }
+        for (Path archive : FileTree.list(lib, "*.jsa")) {
+            Files.delete(archive);
         }
     }
 
@@ -97,10 +95,8 @@ class ClassArchiveTest {
         assertThat(printCommand()).contains(FLAG);
 
         // As a copy to the same place of another machine leaves them: other times, and the archive is the newest.
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "*.jar")) {
-            for (Path jar : jars) {
-                Files.setLastModifiedTime(jar, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
-            }
+        for (Path jar : FileTree.list(lib, "*.jar")) {
+            Files.setLastModifiedTime(jar, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
         }
         assertThat(printCommand()).doesNotContain(FLAG);
         start("");
@@ -217,12 +213,7 @@ class ClassArchiveTest {
 
     /** As a build leaves it whose files have a fixed date and happen to be as long as before. */
     private void rebuildAJar() throws IOException {
-        Path jar;
-        try (Stream<Path> files = Files.list(lib)) {
-            jar = files.filter(file -> file.getFileName().toString().startsWith("paddock-client-"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        Path jar = FileTree.list(lib, "paddock-client-*").get(0);
         var time = Files.getLastModifiedTime(jar);
         byte[] content = Files.readAllBytes(jar);
         // The date of the first entry.
@@ -234,12 +225,11 @@ class ClassArchiveTest {
     /** The only archive there, once it is complete and the folder of its making is gone. */
     private static Path madeIn(Path folder) {
         return Eventually.eventually(Duration.ofSeconds(120), () -> {
-            try (Stream<Path> files = Files.list(folder)) {
-                List<Path> archives =
-                        files.filter(file -> file.toString().contains(".jsa")).toList();
-                assertThat(archives).singleElement().asString().endsWith(".jsa");
-                return archives.get(0);
-            }
+            List<Path> archives = FileTree.list(folder).stream()
+                    .filter(file -> file.toString().contains(".jsa"))
+                    .toList();
+            assertThat(archives).singleElement().asString().endsWith(".jsa");
+            return archives.get(0);
         });
     }
 

@@ -3,8 +3,8 @@ package io.paddock.tests.tools.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,13 @@ package io.paddock.tests.tools.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,12 +142,9 @@ class ContainerTest extends WithOneServer {
     void anImageHasItsClassArchivesAndAContainerServesUntilItIsToldToEnd() throws Exception {
         assertThat(paddock.run(Map.of("ZOO_CLASS_ARCHIVE", ""), step("prepare.sh")))
                 .isEqualTo(new Outcome(0, "", ""));
-        List<String> archives;
-        try (Stream<Path> files = Files.list(paddock.home().resolve("lib"))) {
-            archives = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".jsa"))
-                    .toList();
-        }
+        List<String> archives = FileTree.names(paddock.home().resolve("lib")).stream()
+                .filter(name -> name.endsWith(".jsa"))
+                .toList();
         assertThat(archives).hasSize(2);
 
         int port = FreePorts.one();
@@ -216,14 +213,11 @@ class ContainerTest extends WithOneServer {
 
     @Test
     void theArchiveHasItsChecksumBesideIt() throws Exception {
-        try (Stream<Path> files = Files.list(Installation.repository().resolve("server/target"))) {
-            Path archive = files.filter(file -> file.toString().endsWith(".tar.gz"))
-                    .findFirst()
-                    .orElseThrow();
-            byte[] sum = MessageDigest.getInstance("SHA-512").digest(Files.readAllBytes(archive));
-            assertThat(Path.of(archive + ".sha512"))
-                    .content()
-                    .isEqualToIgnoringNewLines(HexFormat.of().formatHex(sum) + "  " + archive.getFileName());
-        }
+        Path archive = FileTree.list(Installation.repository().resolve("server/target"), "*.tar.gz")
+                .get(0);
+        byte[] sum = MessageDigest.getInstance("SHA-512").digest(Files.readAllBytes(archive));
+        assertThat(Path.of(archive + ".sha512"))
+                .content()
+                .isEqualToIgnoringNewLines(HexFormat.of().formatHex(sum) + "  " + archive.getFileName());
     }
 }

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Machine;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ class ImageDefaultsTest extends WithOneServer {
         String classes = Installation.repository()
                 .resolve("server/tools/tests/target/test-classes")
                 .toString();
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        Path java = Program.JAVA;
         Outcome outcome = paddock.run(
                 Map.of(), java, "--limit-modules", modules.group(), "-cp", classes, SaslMechanisms.class.getName());
         assertThat(outcome.out().lines()).as(outcome.err()).contains("GSSAPI", "DIGEST-MD5");

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Installed.Configured;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Installed.Configured;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.Bash;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,12 +99,9 @@ class OlderShellsTest {
     }
 
     private List<Path> scripts() throws IOException {
-        try (Stream<Path> files = Files.list(paddock.home().resolve("bin"))) {
-            List<Path> scripts =
-                    files.filter(file -> file.toString().endsWith(".sh")).toList();
-            assertThat(scripts).isNotEmpty();
-            return scripts;
-        }
+        List<Path> scripts = FileTree.list(paddock.home().resolve("bin"), "*.sh");
+        assertThat(scripts).isNotEmpty();
+        return scripts;
     }
 
     private Outcome sh(Map<String, String> environment, String script, String... arguments) throws IOException {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed;
-import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

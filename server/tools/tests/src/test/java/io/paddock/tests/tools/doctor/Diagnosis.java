@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
+import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
-import java.io.ByteArrayOutputStream;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,33 +36,26 @@ record Diagnosis(int exitCode, String output) {
     }
 
     static Diagnosis of(Map<String, String> environment, Object... arguments) throws InterruptedException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("PADDOCK_ALIAS", "zkDoctor.sh");
-        int code = PaddockMain.run(
-                new Terminal(bytes, bytes, variables),
-                Stream.concat(Stream.of("doctor"), Stream.of(arguments))
-                        .map(String::valueOf)
-                        .toArray(String[]::new));
-        return new Diagnosis(code, bytes.toString(StandardCharsets.UTF_8));
+        Stream<Object> command = Stream.concat(Stream.of("doctor"), Stream.of(arguments));
+        Outcome outcome =
+                InProcess.merged(variables, command.map(String::valueOf).toArray(String[]::new));
+        return new Diagnosis(outcome.exitCode(), outcome.out());
     }
 
     /** Runs the distribution's script. The output includes standard error. */
     static Diagnosis ofScript(Map<String, String> environment, Object... arguments)
             throws IOException, InterruptedException {
         Path script = Installation.repository().resolve("server/target/paddock/bin/zkDoctor.sh");
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(script), Stream.of(arguments))
-                .map(String::valueOf)
-                .toList());
-        builder.environment()
-                .keySet()
-                .removeIf(name -> name.matches("ZOO.*|ZK_.*|.*JVMFLAGS|CLASSPATH|.*JAVA.*_OPTIONS"));
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("PATH", Bash.searchPath());
-        builder.environment().putAll(environment);
-        Process process = builder.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Diagnosis(process.waitFor(), output);
+        Program doctor = Program.of(script, arguments);
+        Map<String, String> inherited = doctor.builder().environment();
+        inherited.keySet().removeIf(name -> name.matches("ZOO.*|ZK_.*|.*JVMFLAGS|CLASSPATH|.*JAVA.*_OPTIONS"));
+        doctor.env("JAVA_HOME", Program.JAVA_HOME).env("PATH", Bash.searchPath());
+        environment.forEach(doctor::env);
+        Outcome outcome = doctor.runMerged();
+        return new Diagnosis(outcome.exitCode(), outcome.out());
     }
 
     JsonNode json() {

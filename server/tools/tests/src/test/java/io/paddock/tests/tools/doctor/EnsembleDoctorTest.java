@@ -18,6 +18,7 @@ import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.testing.TestServer;
 import io.paddock.testsupport.EmbeddedMembers;
+import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
@@ -244,7 +245,7 @@ class EnsembleDoctorTest {
     }
 
     private static long responseBytes(ServerProcess server) throws IOException {
-        return Long.parseLong(server.ask("mntr").replaceFirst("(?s).*zk_response_bytes\t(\\d+).*", "$1"));
+        return FourLetterWord.metric(server.port(), "zk_response_bytes");
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.server.doctor.report.Check;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Machine;
@@ -73,10 +74,8 @@ class InstallationDoctorTest {
     /** Writes a healthy configuration with a copy of ZooKeeper's data. The given lines come last, and so win. */
     private Path config(String... lines) throws IOException {
         Path data = Files.createDirectories(directory.resolve("data/version-2"));
-        try (Stream<Path> files = Files.list(shared.resolve("data/version-2"))) {
-            for (Path file : files.toList()) {
-                Files.write(data.resolve(file.getFileName()), Files.readAllBytes(file));
-            }
+        for (Path file : FileTree.list(shared.resolve("data/version-2"))) {
+            Files.write(data.resolve(file.getFileName()), Files.readAllBytes(file));
         }
         Files.writeString(directory.resolve("data/myid"), "1\n");
         return Files.writeString(
@@ -101,13 +100,11 @@ class InstallationDoctorTest {
 
     private Map<Path, String> files() throws IOException {
         Map<Path, String> files = new TreeMap<>();
-        try (Stream<Path> walk = Files.walk(directory)) {
-            for (Path file : walk.toList()) {
-                files.put(
-                        file,
-                        Files.getLastModifiedTime(file)
-                                + (Files.isDirectory(file) ? "" : " " + Arrays.hashCode(Files.readAllBytes(file))));
-            }
+        for (Path file : FileTree.walk(directory)) {
+            files.put(
+                    file,
+                    Files.getLastModifiedTime(file)
+                            + (Files.isDirectory(file) ? "" : " " + Arrays.hashCode(Files.readAllBytes(file))));
         }
         return files;
     }

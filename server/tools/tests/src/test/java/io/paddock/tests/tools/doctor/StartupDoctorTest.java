@@ -2,6 +2,7 @@ package io.paddock.tests.tools.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -59,12 +60,11 @@ class StartupDoctorTest {
     }
 
     private List<String> files() throws IOException {
-        try (Stream<Path> walk = Files.walk(directory)) {
-            return walk.map(path -> path + " " + path.toFile().length() + " "
-                            + path.toFile().lastModified())
-                    .sorted()
-                    .toList();
-        }
+        return FileTree.walk(directory).stream()
+                .map(path -> path + " " + path.toFile().length() + " "
+                        + path.toFile().lastModified())
+                .sorted()
+                .toList();
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -23,9 +24,6 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,8 +60,7 @@ class HistoryCommandTest {
         adminPort = FreePorts.one();
         ServerSetup setup = ServerSetup.of(Installation.paddock(), directory.resolve("server"))
                 .shortLived()
-                .config("admin.enableServer", "true")
-                .config("admin.serverPort", Integer.toString(adminPort))
+                .adminServer(adminPort)
                 .config("keeperExtensions", "true")
                 .property("zookeeper.extendedTypesEnabled", "true")
                 .property("zookeeper.preAllocSize", "64");
@@ -71,8 +68,7 @@ class HistoryCommandTest {
         server = setup.start();
         try (RawClient first = RawClient.session(server.port())) {
             List<AclEntry> acl = List.of(ADMIN_ONLY, new AclEntry(1, "world", "anyone"));
-            assertThat(first.call(Op.SET_ACL, Requests.setAcl("/", acl, -1)).err())
-                    .isZero();
+            first.ok(Op.SET_ACL, Requests.setAcl("/", acl, -1));
             first.call(Op.CLOSE_SESSION, Requests.EMPTY);
         }
         eventually(
@@ -329,9 +325,7 @@ class HistoryCommandTest {
     }
 
     private long write(int type, Requests.Body body) throws IOException {
-        Reply reply = client.call(type, body);
-        assertThat(reply.err()).isZero();
-        return reply.zxid();
+        return client.ok(type, body).zxid();
     }
 
     private byte[] data(String path) throws IOException {
@@ -340,14 +334,7 @@ class HistoryCommandTest {
     }
 
     private static HttpResponse<String> get(String command, String auth) throws IOException, InterruptedException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + adminPort + "/commands/" + command));
-        if (auth != null) {
-            request.header("Authorization", auth);
-        }
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()
-                .send(request.build(), HttpResponse.BodyHandlers.ofString());
+        String url = "http://127.0.0.1:" + adminPort + "/commands/" + command;
+        return auth == null ? Http.get(url) : Http.get(url, "Authorization", auth);
     }
 }

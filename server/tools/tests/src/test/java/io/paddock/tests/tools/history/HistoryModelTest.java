@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.tests.tools.history.RecordedWrites.Change;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.Seeds;
@@ -44,8 +45,7 @@ class HistoryModelTest {
 
     @Test
     void everyServerShowsTheCommittedChangesThroughLeaderChangesAndPurges() throws Exception {
-        try (TestEnsemble ensemble =
-                TestEnsemble.of(directory, Collections.nCopies(3, Installation.paddock()), 0, this::configure)) {
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory, this::configure)) {
             ensemble.start(LIMIT);
             List<Integer> ports = ensemble.sids().stream()
                     .map(sid -> ensemble.server(sid).port())
@@ -88,8 +88,7 @@ class HistoryModelTest {
     private void configure(ServerSetup setup) {
         setup.shortLived()
                 .config("tickTime", "1000")
-                .config("admin.enableServer", "true")
-                .config("admin.serverPort", "0")
+                .adminServer(0)
                 .property("zookeeper.snapCount", "100")
                 .property("zookeeper.preAllocSize", "64")
                 .property("zookeeper.extendedTypesEnabled", "true")
@@ -132,18 +131,9 @@ class HistoryModelTest {
     }
 
     private static void purge(Path dataDir) throws IOException, InterruptedException {
-        Process purge = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        Installation.paddock().classPathArgument(),
-                        "org.apache.zookeeper.server.PurgeTxnLog",
-                        dataDir.toString(),
-                        "-n",
-                        "3")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        assertThat(purge.waitFor()).isZero();
+        String classPath = Installation.paddock().classPathArgument();
+        Program.java("-cp", classPath, "org.apache.zookeeper.server.PurgeTxnLog", dataDir, "-n", "3")
+                .succeed();
     }
 
     /** Returns the oldest zxid that any server has. */

@@ -105,8 +105,7 @@ final class RecordedWrites {
     }
 
     private Writer connect(int port, int timeoutMs) throws IOException {
-        RawClient client = RawClient.open(port);
-        client.connect(Requests.connectNew(timeoutMs));
+        RawClient client = RawClient.session(port, timeoutMs);
         String user = "user" + ++serial;
         client.send(Requests.frame(-4, Op.AUTH, Requests.auth("digest", (user + ":secret").getBytes(UTF_8))));
         assertThat(client.receiveReply().err()).isZero();

@@ -1,12 +1,9 @@
 package io.paddock.tests.tools.history;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
-import java.io.ByteArrayOutputStream;
+import io.paddock.tests.tools.scripts.InProcess;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +14,8 @@ record Run(int exitCode, String out, String err) {
 
     /** The arguments are separated by spaces. */
     static Run of(String auth, String arguments) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = PaddockMain.run(new Terminal(out, err, Map.of("ZOO_AUTH", auth)), arguments.split(" ", -1));
-        return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
+        Outcome outcome = InProcess.paddock(Map.of("ZOO_AUTH", auth), arguments.split(" ", -1));
+        return new Run(outcome.exitCode(), outcome.out(), outcome.err());
     }
 
     /** The lines of {@code --json} before the summary. */

@@ -2,6 +2,7 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -100,10 +101,6 @@ class CompilerCommandsTest extends WithOneServer {
                         .out())
                 .contains("STARTED");
         assertThat(paddock.zkServer("stop", server.file().toString()).out()).contains("STOPPED");
-        try (Stream<Path> files = Files.list(logs)) {
-            return Files.readString(files.filter(file -> file.toString().endsWith(".out"))
-                    .findFirst()
-                    .orElseThrow());
-        }
+        return Files.readString(FileTree.list(logs, "*.out").get(0));
     }
 }

@@ -3,10 +3,11 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.command.PaddockMain;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -98,16 +99,13 @@ class HelpTest extends WithOneServer {
 
     @Test
     void everyScriptIsCovered() throws IOException {
-        try (Stream<Path> files = Files.list(Installation.repository().resolve("bin"))) {
-            assertThat(files.map(file -> file.getFileName().toString()))
-                    .filteredOn(name -> !name.endsWith(".cmd")) // src-test/windows/check runs them.
-                    .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                    tools().map(Tool::script),
-                                    Stream.concat(
-                                            ALIASES.values().stream(),
-                                            Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh")))
-                            .toList());
-        }
+        assertThat(FileTree.names(Installation.repository().resolve("bin")))
+                .filteredOn(name -> !name.endsWith(".cmd")) // src-test/windows/check runs them.
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                tools().map(Tool::script),
+                                Stream.concat(
+                                        ALIASES.values().stream(), Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh")))
+                        .toList());
     }
 
     @ParameterizedTest

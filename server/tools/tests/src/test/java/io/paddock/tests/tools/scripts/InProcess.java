@@ -2,32 +2,39 @@ package io.paddock.tests.tools.scripts;
 
 import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.testsupport.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs the subcommand behind an alias script in the test's process, with the variables that {@code bin/paddock} sets. */
-final class InProcess {
+/** Runs {@code paddock} in the test's process. */
+public final class InProcess {
 
     private InProcess() {}
 
-    static Outcome run(String command, Path config, String... arguments) {
+    public static Outcome paddock(Map<String, String> environment, String... arguments) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Map<String, String> environment = Map.of(
-                "PADDOCK_ALIAS",
-                "alias.sh",
-                "PADDOCK_CONFIG",
-                config.toString(),
-                "PADDOCK_CONFIG_FILE",
-                config.toString());
+        int code = PaddockMain.run(new Terminal(out, err, environment), arguments);
+        return new Outcome(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #paddock}, with standard error merged into standard output. */
+    public static Outcome merged(Map<String, String> environment, String... arguments) throws InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int code = PaddockMain.run(new Terminal(out, out, environment), arguments);
+        return new Outcome(code, out.toString(StandardCharsets.UTF_8), "");
+    }
+
+    /** Runs the subcommand behind an alias script, with the variables that {@code bin/paddock} sets. */
+    static Outcome run(String command, Path config, String... arguments) {
+        String file = config.toString();
         try {
-            int code = PaddockMain.run(
-                    new Terminal(out, err, environment),
+            return paddock(
+                    Map.of("PADDOCK_ALIAS", "alias.sh", "PADDOCK_CONFIG", file, "PADDOCK_CONFIG_FILE", file),
                     Stream.concat(Stream.of(command), Stream.of(arguments)).toArray(String[]::new));
-            return new Outcome(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

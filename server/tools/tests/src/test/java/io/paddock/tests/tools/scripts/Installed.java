@@ -1,19 +1,24 @@
 package io.paddock.tests.tools.scripts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Coverage;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The packed distribution in a folder with a blank in its name. Owned by the test, which closes it; then every server ends
@@ -136,24 +141,8 @@ public final class Installed implements AutoCloseable {
 
     /** Runs a command in {@link #base} and waits for its end. */
     public Outcome run(Map<String, String> variables, Path command, String... arguments) throws IOException {
-        Path out = Files.createTempFile(base, "command", ".stdout");
-        Path err = Files.createTempFile(base, "command", ".stderr");
-        Process process = process(variables, command, arguments)
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
-        try {
-            if (!process.waitFor(LIMIT_S, TimeUnit.SECONDS)) {
-                throw new IOException(command + " " + List.of(arguments) + " has not ended within " + LIMIT_S + " s: "
-                        + Files.readString(out) + Files.readString(err));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            process.destroyForcibly();
-        }
-        Outcome outcome = new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
+        Program program = new Program(process(variables, command, arguments));
+        Outcome outcome = program.within(Duration.ofSeconds(LIMIT_S)).run();
         if (command.equals(script("zkServer.sh"))) {
             RefusedStart.demandBlocker(this, variables, List.of(arguments), outcome);
         }
@@ -161,8 +150,7 @@ public final class Installed implements AutoCloseable {
     }
 
     public ProcessBuilder process(Map<String, String> variables, Path command, String... arguments) {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(command.toString()), Stream.of(arguments))
-                .toList());
+        ProcessBuilder builder = Program.of(command, arguments).builder();
         builder.directory(base.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         Map<String, String> variablesOfProcess = builder.environment();
@@ -181,19 +169,16 @@ public final class Installed implements AutoCloseable {
 
     /** The file that takes the output of a server that was started in the background. */
     public Path outFile(Path logDirectory) throws IOException {
-        try (Stream<Path> files = Files.list(logDirectory)) {
-            return files.filter(file -> file.getFileName().toString().matches("zookeeper-operator-server-.*\\.out"))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError("no .out file in " + logDirectory));
-        }
+        List<Path> files = FileTree.list(logDirectory, "zookeeper-operator-server-*.out");
+        assertThat(files).as("the .out files in %s", logDirectory).isNotEmpty();
+        return files.get(0);
     }
 
     @Override
     public void close() throws IOException {
-        List<Path> pidFiles;
-        try (Stream<Path> files = Files.walk(base)) {
-            pidFiles = files.filter(file -> file.toString().endsWith(".pid")).toList();
-        }
+        List<Path> pidFiles = FileTree.walk(base).stream()
+                .filter(file -> file.toString().endsWith(".pid"))
+                .toList();
         for (Path pidFile : pidFiles) {
             String pid = Files.readString(pidFile);
             if (pid.matches("\\d+")) {
@@ -210,19 +195,14 @@ public final class Installed implements AutoCloseable {
             }
         }
         // JUnit would log a warning for each link that leads out of its temporary directory.
-        try (Stream<Path> files = Files.walk(base)) {
-            for (Path link : files.filter(Files::isSymbolicLink).toList()) {
-                Files.delete(link);
-            }
+        for (Path link :
+                FileTree.walk(base).stream().filter(Files::isSymbolicLink).toList()) {
+            Files.delete(link);
         }
     }
 
     private static void copy(Path from, Path to, boolean linkJars) throws IOException {
-        List<Path> entries;
-        try (Stream<Path> walk = Files.walk(from)) {
-            entries = walk.toList();
-        }
-        for (Path entry : entries) {
+        for (Path entry : FileTree.walk(from)) {
             Path copy = to.resolve(from.relativize(entry).toString());
             if (Files.isDirectory(entry)) {
                 Files.createDirectories(copy);

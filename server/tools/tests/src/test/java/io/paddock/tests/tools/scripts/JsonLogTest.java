@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import java.io.IOException;
@@ -79,9 +80,7 @@ class JsonLogTest extends WithOneServer {
                 .start();
         try (RawClient client = Eventually.eventually(Duration.ofSeconds(60), () -> RawClient.session(server.port()))) {
             client.call(Op.AUTH, Requests.auth("digest", "a\n\u0001\"b:c".getBytes(StandardCharsets.UTF_8)));
-            assertThat(client.call(Op.CREATE, Requests.create(path, new byte[0], 0))
-                            .err())
-                    .isZero();
+            client.ok(Op.CREATE, Requests.create(path, new byte[0], 0));
             Eventually.eventually(
                     Duration.ofSeconds(30),
                     () -> assertThat(Files.readString(audit)).contains("operation=create"));

@@ -3,6 +3,8 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.paddock.testsupport.FileTree;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,6 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The JVM that {@code zkServer.sh} starts exits at the first OutOfMemoryError, even if some code catches the error. */
@@ -56,12 +57,10 @@ class OutOfMemoryTest extends WithOneServer {
                 .out()
                 .replace("=kill", "=true");
         paddock.run(Map.of(), Path.of("/usr/bin/env"), "bash", "-c", command.repeat(3));
-        try (Stream<Path> files = Files.walk(paddock.base())) {
-            assertThat(files.filter(file -> file.toString().matches(".*(hprof|hs_err.*)")))
-                    .containsExactlyInAnyOrder(
-                            paddock.base().resolve("java_pid.hprof"),
-                            paddock.home().resolve("logs/hs_err_pid.log"));
-        }
+        assertThat(FileTree.walk(paddock.base()).stream()
+                        .filter(file -> file.toString().matches(".*(hprof|hs_err.*)")))
+                .containsExactlyInAnyOrder(
+                        paddock.base().resolve("java_pid.hprof"), paddock.home().resolve("logs/hs_err_pid.log"));
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +135,7 @@ class OwnScriptsTest extends WithOneServer {
         }
         Outcome usage = paddock.run(
                 Map.of(),
-                Path.of(System.getProperty("java.home"), "bin/java"),
+                Program.JAVA,
                 "-cp",
                 named.toString(),
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",

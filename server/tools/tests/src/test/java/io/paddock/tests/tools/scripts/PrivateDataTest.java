@@ -3,6 +3,7 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed.Configured;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

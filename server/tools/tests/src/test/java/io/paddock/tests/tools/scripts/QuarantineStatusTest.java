@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

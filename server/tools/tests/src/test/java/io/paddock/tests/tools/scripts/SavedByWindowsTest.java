@@ -2,6 +2,7 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,13 +6,14 @@ import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Machine;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
@@ -34,14 +35,9 @@ class ScriptEnvironmentTest extends WithOneServer {
 
     @Test
     void theVersionIsTheOneThatApachesProgramPrints() throws Exception {
-        Process apache = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                        "-cp",
-                        Installation.apache().classPathArgument(),
-                        "org.apache.zookeeper.version.VersionInfoMain")
-                .start();
-        assertThat(new String(apache.getInputStream().readAllBytes())).isEqualTo(VERSION);
-        assertThat(apache.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        String classPath = Installation.apache().classPathArgument();
+        Program apache = Program.java("-cp", classPath, "org.apache.zookeeper.version.VersionInfoMain");
+        assertThat(apache.run().out()).isEqualTo(VERSION);
 
         Outcome version = paddock.zkServer("version");
         assertThat(version.exitCode()).isZero();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;

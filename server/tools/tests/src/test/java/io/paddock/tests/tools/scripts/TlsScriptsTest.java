@@ -7,6 +7,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;

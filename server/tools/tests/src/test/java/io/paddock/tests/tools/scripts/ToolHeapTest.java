@@ -9,6 +9,7 @@ import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,10 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,16 +61,7 @@ class ToolkitScriptsTest {
         paddock = Installed.below(folder);
         fixtures = paddock.base().resolve("fixtures");
         Path originals = Installation.repository().resolve("src-test/fixtures/storage");
-        try (Stream<Path> files = Files.walk(originals)) {
-            for (Path file : files.toList()) {
-                Path copy = fixtures.resolve(originals.relativize(file).toString());
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-            }
-        }
+        FileTree.copy(originals, fixtures);
     }
 
     @AfterAll
@@ -128,7 +122,7 @@ class ToolkitScriptsTest {
         assertThat(paddock.run(Map.of(), paddock.script(script), arguments.split(" ", -1)))
                 .isEqualTo(paddock.run(
                         Map.of(),
-                        Path.of(System.getProperty("java.home"), "bin/java"),
+                        Program.JAVA,
                         Stream.concat(apache, Stream.of(arguments.split(" ", -1)))
                                 .toArray(String[]::new)));
     }
@@ -173,7 +167,7 @@ class ToolkitScriptsTest {
         Path quiet = Files.writeString(results.resolve("logback.xml"), "<configuration/>");
         Outcome outcome = paddock.run(
                 Map.of("LC_ALL", "C.UTF-8"), // Otherwise Apache's write question marks.
-                Path.of(System.getProperty("java.home"), "bin/java"),
+                Program.JAVA,
                 "-Dlogback.configurationFile=" + quiet,
                 "-cp",
                 classPath + ":" + testClasses(),
@@ -195,14 +189,10 @@ class ToolkitScriptsTest {
     }
 
     private static Stream<String> files(String kind) throws IOException {
-        try (Stream<Path> files = Files.walk(fixtures)) {
-            return files
-                    .filter(file -> file.getFileName().toString().startsWith(kind + "."))
-                    .map(Path::toString)
-                    .filter(file -> DAMAGED.stream().noneMatch(file::contains))
-                    .sorted()
-                    .toList()
-                    .stream();
-        }
+        return FileTree.walk(fixtures).stream()
+                .filter(file -> file.getFileName().toString().startsWith(kind + "."))
+                .map(Path::toString)
+                .filter(file -> DAMAGED.stream().noneMatch(file::contains))
+                .sorted();
     }
 }

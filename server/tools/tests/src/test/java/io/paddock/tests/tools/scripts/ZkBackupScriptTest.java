@@ -7,6 +7,7 @@ import io.paddock.client.FourLetterWord;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

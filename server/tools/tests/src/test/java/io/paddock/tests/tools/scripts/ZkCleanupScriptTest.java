@@ -3,8 +3,11 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.tests.tools.scripts.Installed.Configured;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.Program;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -217,7 +220,7 @@ class ZkCleanupScriptTest {
                 dataDirectory.toString());
         return paddock.run(
                 Map.of(),
-                Path.of(System.getProperty("java.home"), "bin/java"),
+                Program.JAVA,
                 Stream.concat(program, Stream.of(arguments)).toArray(String[]::new));
     }
 
@@ -241,21 +244,12 @@ class ZkCleanupScriptTest {
     }
 
     private static List<String> names(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> !name.startsWith("paddock."))
-                    .sorted()
-                    .toList();
-        }
+        return FileTree.names(directory).stream()
+                .filter(name -> !name.startsWith("paddock."))
+                .toList();
     }
 
     private static Path copy(Path from, Path to) throws IOException {
-        Files.createDirectories(to);
-        try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        }
-        return to;
+        return FileTree.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
     }
 }

@@ -3,7 +3,9 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
@@ -170,12 +172,10 @@ class ZkCliScriptTest {
                         .exitCode())
                 .isZero();
         Eventually.eventually(Duration.ofSeconds(120), () -> {
-            try (Stream<Path> files = Files.list(lib)) {
-                List<String> made = files.map(file -> file.getFileName().toString())
-                        .filter(name -> name.startsWith("shell_"))
-                        .toList();
-                assertThat(made).singleElement().asString().endsWith(".jsa");
-            }
+            List<String> made = FileTree.names(lib).stream()
+                    .filter(name -> name.startsWith("shell_"))
+                    .toList();
+            assertThat(made).singleElement().asString().endsWith(".jsa");
         });
         Path report = folder.resolve("classes");
         Map<String, String> watched =

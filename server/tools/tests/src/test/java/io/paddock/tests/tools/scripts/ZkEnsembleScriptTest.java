@@ -3,11 +3,10 @@ package io.paddock.tests.tools.scripts;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -149,20 +148,11 @@ class ZkEnsembleScriptTest {
             int first = 9_000 + random.nextInt(1_900);
             boolean free = true;
             for (int port = first; port < first + PORTS && free; port++) {
-                free = isFree(port);
+                free = FreePorts.isFree(port);
             }
             if (free) {
                 return first;
             }
-        }
-    }
-
-    private static boolean isFree(int port) throws IOException {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        } catch (java.net.BindException taken) {
-            return false;
         }
     }
 }

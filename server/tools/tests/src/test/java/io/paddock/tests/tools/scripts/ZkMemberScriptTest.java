@@ -7,6 +7,7 @@ import io.paddock.client.Client;
 import io.paddock.client.Reconfiguration;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.TestAuthority;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.tests.tools.scripts.Installed.Configured;
 import io.paddock.testsupport.Bash;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -234,9 +236,7 @@ class ZkServerScriptTest extends WithOneServer {
                 .startsWith(first)
                 .contains("Stopped");
         assertThat(out).content().startsWith("20").contains("Serving on port").doesNotContain("Stopped");
-        try (var files = Files.list(paddock.base().resolve("my logs"))) {
-            assertThat(files).hasSize(2);
-        }
+        assertThat(FileTree.list(paddock.base().resolve("my logs"))).hasSize(2);
     }
 
     @Test
@@ -254,9 +254,7 @@ class ZkServerScriptTest extends WithOneServer {
         Eventually.eventually(
                 Duration.ofSeconds(60),
                 () -> assertThat(FourLetterWord.ask(server.port(), "srvr")).contains("Mode: standalone"));
-        try (var files = Files.list(paddock.base().resolve("my logs"))) {
-            assertThat(files).hasSize(1);
-        }
+        assertThat(FileTree.list(paddock.base().resolve("my logs"))).hasSize(1);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.Version;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

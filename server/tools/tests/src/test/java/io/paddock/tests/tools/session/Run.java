@@ -1,13 +1,10 @@
 package io.paddock.tests.tools.session;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.paddock.server.command.PaddockMain;
-import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.journal.SessionId;
-import java.io.ByteArrayOutputStream;
+import io.paddock.tests.tools.scripts.InProcess;
+import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.util.Map;
 
@@ -19,10 +16,8 @@ record Run(int exitCode, String out, String err) {
     }
 
     static Run as(String credentials, String... arguments) throws InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = PaddockMain.run(new Terminal(out, err, Map.of("ZOO_AUTH", credentials)), arguments);
-        return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
+        Outcome outcome = InProcess.paddock(Map.of("ZOO_AUTH", credentials), arguments);
+        return new Run(outcome.exitCode(), outcome.out(), outcome.err());
     }
 
     static Run session(long id, String servers) throws InterruptedException {

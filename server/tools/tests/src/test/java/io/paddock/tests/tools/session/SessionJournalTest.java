@@ -15,6 +15,7 @@ import io.paddock.server.journal.SessionSummary;
 import io.paddock.testing.TestServer;
 import io.paddock.testing.TestSetup;
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
@@ -32,7 +33,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,8 +53,7 @@ class SessionJournalTest {
     private ServerSetup paddock() {
         return setup(Installation.paddock())
                 .config("maxSessionTimeout", "60000")
-                .config("admin.enableServer", "true")
-                .config("admin.serverPort", "0");
+                .adminServer(0);
     }
 
     private static ServerProcess awaitAdminServer(ServerProcess server) {
@@ -68,10 +67,8 @@ class SessionJournalTest {
 
     private String journalText() throws IOException {
         StringBuilder text = new StringBuilder();
-        try (Stream<Path> files = Files.list(journal())) {
-            for (Path file : files.toList()) {
-                text.append(Files.readString(file));
-            }
+        for (Path file : FileTree.list(journal())) {
+            text.append(Files.readString(file));
         }
         return text.toString();
     }
@@ -167,9 +164,7 @@ class SessionJournalTest {
             List<AclEntry> rootAcl = List.of(
                     new AclEntry(AclEntry.ALL, "digest", "admin:" + hashOf("admin:pw")),
                     new AclEntry(1, "world", "anyone"));
-            assertThat(hostile.call(Op.SET_ACL, Requests.setAcl("/", rootAcl, -1))
-                            .err())
-                    .isZero();
+            hostile.ok(Op.SET_ACL, Requests.setAcl("/", rootAcl, -1));
             Run refused = Run.session(id, address);
             assertThat(refused.exitCode()).isOne();
             assertThat(refused.out()).isEmpty();
@@ -217,8 +212,7 @@ class SessionJournalTest {
 
         try (ServerProcess zooKeeper = setup(Installation.apache()).start();
                 RawClient client = RawClient.session(zooKeeper.port())) {
-            assertThat(client.call(Op.EXISTS, Requests.read("/kept", false)).err())
-                    .isZero();
+            client.ok(Op.EXISTS, Requests.read("/kept", false));
             Run clients = Run.paddock("sessions", "--json", "--server", zooKeeper.connectString());
             assertThat(clients.exitCode()).isZero();
             JsonNode row = clients.json().at("/sessions/0");
@@ -267,17 +261,15 @@ class SessionJournalTest {
                     .contains("opened from", "Some may belong to this session.");
             assertThat(journalText().length()).isBetween(bytesMax / 4, bytesMax);
             assertThat(server.ask("mntr")).containsPattern("zk_session_journal_events_dropped\t[1-9]");
-            eventually(LIMIT, () -> assertThat(server.log()).contains("The session journal dropped"));
+            server.awaitLog(LIMIT, "The session journal dropped");
 
             server.stop();
             Files.move(journal(), folder.resolve("elsewhere"));
             Files.createFile(journal());
             server.start();
             try (RawClient client = RawClient.session(server.port())) {
-                eventually(LIMIT, () -> assertThat(server.log()).contains("writing to " + journal() + " failed"));
-                assertThat(client.call(Op.CREATE, Requests.create("/a", new byte[0], 0))
-                                .err())
-                        .isZero();
+                server.awaitLog(LIMIT, "writing to " + journal() + " failed");
+                client.ok(Op.CREATE, Requests.create("/a", new byte[0], 0));
             }
         }
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.client.Client;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
+import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
@@ -52,8 +53,7 @@ class SessionStoryTest {
                         .config("syncLimit", "4")
                         .config("initLimit", "40")
                         .config("maxSessionTimeout", "60000")
-                        .config("admin.enableServer", "true")
-                        .config("admin.serverPort", "0"));
+                        .adminServer(0));
         network.proxyElectionConnections();
     }
 
@@ -71,11 +71,7 @@ class SessionStoryTest {
                 () -> assertThat(Run.paddock("sessions", "--server", ensemble.connectString())
                                 .exitCode())
                         .isZero());
-        leader = eventually(LIMIT, () -> {
-            long found = ensemble.leader();
-            assertThat(found).isNotZero();
-            return found;
-        });
+        leader = ensemble.awaitLeader(LIMIT);
         follower = leader % 3 + 1;
     }
 
@@ -111,7 +107,7 @@ class SessionStoryTest {
     @Test
     void aPausedClientAndAPartitionAtTheSameTimeAreToldApart() throws Exception {
         Process paused = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Program.JAVA.toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
@@ -129,11 +125,8 @@ class SessionStoryTest {
                     .orElseThrow();
             try (Client cutOff = LockHolder.open(server(follower).connectString(), "/cut-off")) {
                 long cutOffId = idOf(cutOff);
-                assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + paused.pid())
-                                .start()
-                                .waitFor())
-                        .isZero();
-                isolate(follower);
+                Program.of("sh", "-c", "kill -STOP " + paused.pid()).succeed();
+                network.isolate(follower, ensemble.sids());
                 awaitExpiry(pausedId);
                 awaitExpiry(cutOffId);
 
@@ -147,15 +140,6 @@ class SessionStoryTest {
         } finally {
             network.heal();
             paused.destroyForcibly().waitFor();
-        }
-    }
-
-    private static void isolate(long sid) {
-        for (long other : ensemble.sids()) {
-            if (other != sid) {
-                network.silence(sid, other);
-                network.silence(other, sid);
-            }
         }
     }
 
