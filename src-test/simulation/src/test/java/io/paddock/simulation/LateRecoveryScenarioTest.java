@@ -99,6 +99,12 @@ class LateRecoveryScenarioTest extends RecoveryFixture {
         stage.pass(5_000);
 
         assertThat(peers).filteredOn(SimPeer::serves).containsExactly(stage.peer(2), stage.peer(3));
+
+        peers.forEach(SimPeer::crash);
+        requireNoLeaderAmong(2);
+        assertThatThrownBy(() -> disaster.recover(stage.peer(1), ALL, peers.subList(1, 2), Disaster.NO_CRASH))
+                .hasMessageContaining("Cannot compare the data with p2")
+                .hasMessageNotContaining("recover there");
     }
 
     @Test

@@ -102,6 +102,11 @@ public final class QuorumRecovery {
         } else if (earlier != null
                 && previous.follows(report.recovery())
                 && report.end().zxid() > earlier.zxid()) {
+            if (earlier.zxid() == 0) {
+                throw new IOException("Cannot compare the data with " + name + ", which has " + report.end()
+                        + ", because the first attempt here did not record its last write."
+                        + " Stop that server, and compare with the files in version-2/before-restore-N here.");
+            }
             throw new IOException("There is newer data on " + name + ": " + report.end() + ", against zxid "
                     + Zxid.toHex(earlier.zxid()) + " here before the first attempt. Stop it, and recover there.");
         }
