@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ManualTimeTest {
@@ -93,6 +94,7 @@ class ManualTimeTest {
     }
 
     @Test
+    @Tag("long")
     void realTimePassesByItself() throws Exception {
         try (TestServer server = TestServer.start(new TestSetup().realTime().set("tickTime", "500"))) {
             Clients.One observer = clients.connect(server.connectString());

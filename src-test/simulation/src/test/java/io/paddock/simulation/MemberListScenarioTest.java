@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elections while the servers' static member lists differ, or while some names do not resolve (H36, H51, L9). */
@@ -119,6 +120,7 @@ class MemberListScenarioTest {
 
     /** The outsider is elected by its own shorter list, but one of its voters cannot connect to it. All servers have backed off before. */
     @Test
+    @Tag("long")
     void aCandidateThatIsElectedInVainDoesNotStarveTheQuorum() {
         for (int seed = 0; seed < 100; seed++) {
             List<Long> sids = new ArrayList<>(List.of(1L, 2L, 3L, 4L, 5L));

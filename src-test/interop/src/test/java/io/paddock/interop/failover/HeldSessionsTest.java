@@ -18,10 +18,12 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ClientInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Identities and local sessions survive a leader change. The tests delay the election, so that their requests arrive during the hold. */
+@Tag("long")
 class HeldSessionsTest {
 
     private static final String JAAS = """

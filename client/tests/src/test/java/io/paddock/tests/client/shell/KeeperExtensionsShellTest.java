@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With Keeper's extensions the shell sends fewer requests, and prints the same. */
 @Timeout(120)
+@Tag("long")
 class KeeperExtensionsShellTest {
 
     private static final int LEAVES = 100;

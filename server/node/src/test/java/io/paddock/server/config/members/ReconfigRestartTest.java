@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class ReconfigRestartTest {
     Path directory;
 
     @Test
+    @Tag("long")
     void aStartAcceptsEveryListThatAReconfigAccepts() throws IOException {
         int accepted = 0;
         int seeds = Integer.getInteger("reconfig.seeds", 600);

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stack that a snapshot needs does not grow with the depth of the tree (CVE-2026-115448 in ZooKeeper). */
@@ -21,6 +22,7 @@ class DeepTreeSnapshotTest {
     private static final long STACK_BYTES = 200 << 10;
 
     @Test
+    @Tag("long")
     void aDeepTreeIsWrittenAndReadOnASmallStack() throws Exception {
         Tree tree = new Tree(1);
         for (int depth = 1; depth <= DEPTH; depth++) {

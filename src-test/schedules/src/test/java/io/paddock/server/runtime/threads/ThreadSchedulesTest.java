@@ -23,6 +23,7 @@ class ThreadSchedulesTest {
     private static final int LOCK_SCHEDULES = 1000;
 
     @Test
+    @Tag("long")
     void theTreeLockExcludesReadersFromTheWriterAndNeverDeadlocks() throws Exception {
         ScheduleExplorer.explore(LOCK_SCHEDULES, () -> new ReadersAndWriter(2, true), "0 0", "0 2", "2 0", "2 2");
     }

@@ -40,6 +40,7 @@ import java.util.TreeMap;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Custom authentication providers on the client port of an embedded server. */
+@Tag("long")
 class CustomProviderTest {
 
     private static final String PROVIDER = ScriptedProvider.class.getName();

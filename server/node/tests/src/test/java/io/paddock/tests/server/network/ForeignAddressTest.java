@@ -10,11 +10,13 @@ import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server is told to listen on an address that this machine does not have. The address is bound, never dialed. */
+@Tag("long")
 class ForeignAddressTest {
 
     @TempDir

@@ -15,10 +15,12 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kazoo polls its socket after each frame, so it does not see a second frame in the same TLS record. */
+@Tag("long")
 class RecordBoundariesTest {
 
     private static final int PAIRS = 200;

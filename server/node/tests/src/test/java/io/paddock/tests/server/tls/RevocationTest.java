@@ -12,10 +12,12 @@ import io.paddock.testsupport.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that their CA has revoked, in a revocation list that it publishes on this machine. */
+@Tag("long")
 class RevocationTest {
 
     @TempDir

@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A session ID holds only the lowest byte of a server's ID, and a standalone server reports the ID 0. */
+@Tag("long")
 class StatusIdsTest {
     @TempDir
     Path folder;

@@ -17,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class ReadmeTest {
     }
 
     @Test
+    @Tag("long")
     void aServerWithoutAConfigurationIsStoppedAlsoAfterOneWasWritten() throws IOException {
         assumeTrue(portIsFree(), "port " + PORT + " is in use on this machine");
         assertThat(paddock.zkServer("start").exitCode()).isZero();

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the file of compiler commands, and how {@code zkServer.sh} passes it to the JVM. */
+@Tag("long")
 class CompilerCommandsTest extends WithOneServer {
     private static final String FILE = "lib/compiler-commands.txt";
 
