@@ -35,7 +35,7 @@ def rolling_restart(ensemble: Ensemble, add: str = "", remove: str = "") -> None
 
 def draft(ensemble: Ensemble) -> str:
     command = manual.adapt(manual.block(PAGE, "--draft"), {"--draft": f"--draft --server {ensemble.address('zk1')}"})
-    for warning in re.findall("^Warning: .*", ensemble["operator"].run(command).err, re.MULTILINE):
+    for warning in re.findall("^# Warning: .*", ensemble["operator"].run(command).err, re.MULTILINE):
         expect("bin/paddock " in warning, warning)
         ensemble.paddock(warning.partition("bin/paddock ")[2])
     return ensemble["operator"].run("cat /tmp/access.policy").out
