@@ -17,6 +17,8 @@ VERIFY = "./mvnw -B -ntp verify -Dsurefire.failIfNoSpecifiedTests=false"
 EVERYTHING = ("",)
 MANUAL_AND_DEPLOY = ("docs/", "deploy/", "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 CLUSTER = ("src-test/cluster/",)
+# Without the recorded results, so that recording a run does not reopen its step.
+BENCHMARKS = tuple(f"src-test/benchmarks/{name}" for name in ("src/", "compare-release", "fault-matrix"))
 BROWSER = (("/usr/bin/chromium", "chromium"), ("/usr/bin/certutil", "libnss3-tools"))
 # Without these, some tests skip themselves.
 SUITE_PROGRAMS = (("setfacl", "acl"), ("script", "bsdutils"), ("unshare", "util-linux"), ("ip", "iproute2"), ("ps", "procps"))
@@ -224,14 +226,14 @@ STEPS = [
     Step(
         "speed",
         f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {RELEASES[-1]}",
-        ("src-test/benchmarks/",),
+        BENCHMARKS,
         occasions=("release",),
         own_machine=True,
     ),
     Step(
         "fault-matrix",
         "./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/fault-matrix",
-        ("src-test/benchmarks/",),
+        BENCHMARKS,
         occasions=("release",),
         own_machine=True,
         programs=(("ip", "iproute2"), ("nft", "nftables"), ("cc", "gcc")),
