@@ -66,9 +66,14 @@ final class NettyThread implements IoThread {
                     null, factory, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         } catch (LinkageError netty41) {
             // Through the interface, because the classes' next() has another return type in 4.1.
-            EventLoopGroup group = epoll
-                    ? new io.netty.channel.epoll.EpollEventLoopGroup(1, factory)
-                    : new io.netty.channel.nio.NioEventLoopGroup(1, factory);
+            // For a conditional expression, javac 25 records the common superclass in 4.2. The verifier would then
+            // load that class and both groups, which may be absent.
+            EventLoopGroup group;
+            if (epoll) {
+                group = new io.netty.channel.epoll.EpollEventLoopGroup(1, factory);
+            } else {
+                group = new io.netty.channel.nio.NioEventLoopGroup(1, factory);
+            }
             return group.next();
         }
     }
