@@ -356,6 +356,9 @@ final class Link implements FrameListener {
             close("the server had no memory for a response"); // The call is retried like any lost read.
             return;
         }
+        if (xid != RequestHeader.AUTH_XID && xid != WriteTracking.CLOSING_XID) {
+            session.onServed();
+        }
         switch (xid) {
             case ReplyHeader.NOTIFICATION_XID -> session.watches().onEvent(WatcherEvent.read(frame), zxid);
             case WriteTracking.CLOSING_XID -> session.ledger().onDiscarded();

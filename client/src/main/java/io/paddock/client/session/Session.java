@@ -74,6 +74,9 @@ final class Session {
     private final Ticker ticker;
     private final ConnectFailures connectFailures = new ConnectFailures(LOG::warn);
 
+    /** The state that the open connection will give the session; null if no such change is due. */
+    private SessionState stateWhenServed;
+
     /** SASL authentication has succeeded. */
     private boolean loggedIn;
 
@@ -406,9 +409,22 @@ final class Session {
                 identity.timeoutMs(),
                 response.readOnly() ? ", read-only" : "");
         dispatcher.onConnected(from, identity.lastZxid());
-        setState(response.readOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
-        connectionWaiters.connected();
+        stateWhenServed = response.readOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED;
+        if (!watches.areBeingRestored()) {
+            onServed();
+        }
         dispatcher.pump();
+    }
+
+    /**
+     * A server with a slow disk restores the watches seconds after its connect response. Until then, the holder of a lock would not learn that
+     * its znode is gone. So a session with watches is connected only from its first response or event.
+     */
+    void onServed() {
+        if (stateWhenServed != null) {
+            setState(stateWhenServed);
+            connectionWaiters.connected();
+        }
     }
 
     void onBurstEnd() {
@@ -643,6 +659,10 @@ final class Session {
     }
 
     private void setState(SessionState next) {
+        stateWhenServed = null;
+        if (next == state) {
+            return;
+        }
         state = next;
         doubted = false;
         for (SessionListener listener : listeners) {

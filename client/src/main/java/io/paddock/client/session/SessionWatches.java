@@ -88,6 +88,10 @@ final class SessionWatches {
         return List.copyOf(resets);
     }
 
+    boolean areBeingRestored() {
+        return !resets.isEmpty();
+    }
+
     /** @param nothingMissed the server has told everything that has happened meanwhile */
     void onReset(boolean nothingMissed) {
         SetWatches reset = resets.poll();
