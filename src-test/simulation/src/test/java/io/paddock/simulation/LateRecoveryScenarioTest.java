@@ -88,18 +88,33 @@ class LateRecoveryScenarioTest extends RecoveryFixture {
     void aRepeatedRecoveryIsRefusedAlthoughTheFirstLeftNoCutoff() throws IOException {
         loseEnsemble();
         serveAfterRecovery();
+        deleteCutoff();
+        disaster.recoverInVain(stage.peer(1), ALL, 20_000);
+        stage.boot(1);
+        stage.pass(5_000);
+
+        assertThat(peers).filteredOn(SimPeer::serves).containsExactly(stage.peer(2), stage.peer(3));
+        requireRefusalBesideOldServer();
+    }
+
+    @Test
+    void theFirstRepetitionWithoutACutoffDoesNotIgnoreARunningServer() throws IOException {
+        loseEnsemble();
+        serveAfterRecovery();
+        deleteCutoff();
+        requireRefusalBesideOldServer();
+    }
+
+    private void deleteCutoff() throws IOException {
         for (String name : stage.peer(1).storage().files()) {
             if (name.startsWith("paddock.voters")) {
                 stage.peer(1).storage().disk().delete(SimStorage.DIRECTORY.resolve(name));
             }
         }
         stage.peer(1).storage().disk().forceDirectory(SimStorage.DIRECTORY);
-        disaster.recoverInVain(stage.peer(1), ALL, 20_000);
-        stage.boot(1);
-        stage.pass(5_000);
+    }
 
-        assertThat(peers).filteredOn(SimPeer::serves).containsExactly(stage.peer(2), stage.peer(3));
-
+    private void requireRefusalBesideOldServer() {
         peers.forEach(SimPeer::crash);
         requireNoLeaderAmong(2);
         assertThatThrownBy(() -> disaster.recover(stage.peer(1), ALL, peers.subList(1, 2), Disaster.NO_CRASH))

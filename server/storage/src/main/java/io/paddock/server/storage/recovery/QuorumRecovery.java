@@ -99,18 +99,30 @@ public final class QuorumRecovery {
         } else if (report.end().zxid() != -1 && report.end().isAheadOf(end)) {
             throw new IOException("There is newer data on " + name + ": " + report.end() + ", against " + end
                     + " here. Stop it, and recover there.");
-        } else if (earlier != null
+        } else if (isRepetition()
                 && previous.follows(report.recovery())
-                && report.end().zxid() > earlier.zxid()) {
-            if (earlier.zxid() == 0) {
+                && report.end().zxid() > lastWrite()) {
+            if (lastWrite() == 0) {
                 throw new IOException("Cannot compare the data with " + name + ", which has " + report.end()
                         + ", because the first attempt here did not record its last write."
                         + " Stop that server, and compare with the files in version-2/before-restore-N here.");
             }
             throw new IOException("There is newer data on " + name + ": " + report.end() + ", against zxid "
-                    + Zxid.toHex(earlier.zxid()) + " here before the first attempt. Stop it, and recover there.");
+                    + Zxid.toHex(lastWrite()) + " here before the first attempt. Stop it, and recover there.");
         }
         highestEpoch = Math.max(highestEpoch, report.highestEpoch());
+    }
+
+    private boolean isRepetition() {
+        return previous.exists() && !previous.hasServed(end.epoch());
+    }
+
+    /** An unused recovery has raised the zxid without a write. If its record is missing, 0 gives up the fewest writes. */
+    private long lastWrite() {
+        if (earlier != null) {
+            return earlier.zxid();
+        }
+        return isRepetition() ? 0 : end.zxid();
     }
 
     /** The epochs of two recoveries do not tell which has the newer writes. An unused one with a lower epoch does no harm. */
@@ -154,10 +166,7 @@ public final class QuorumRecovery {
     /** Returns the folders with the previous files. */
     public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, MemberWriter writer)
             throws IOException {
-        // An unused recovery has raised the zxid without a write. If its record is missing, 0 gives up the fewest
-        // writes.
-        long lastWrite = previous.exists() && !previous.hasServed(end.epoch()) ? 0 : end.zxid();
-        RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(lastWrite, nowMs);
+        RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(lastWrite(), nowMs);
         Tree tree = state.tree();
         HistoryReplacement.endSessions(tree);
         tree.lastZxid(Zxid.of(epoch, 0));
