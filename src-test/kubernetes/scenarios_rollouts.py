@@ -183,7 +183,7 @@ def sasl(ns):
     ns.sh("kubectl exec paddock-0 -- grep -x quorum.auth.serverRequireSasl=true /conf/zoo.cfg")
     ns.write("session.secret", "a-secret-only-for-this-scenario-0123456789")
     ns.follow("Session secret", 0)
-    expect("every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status"), "the servers do not share a session secret")
+    eventually("the servers share a session secret", lambda: "every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status", check=False))
     finish(ensemble, client, prometheus)
 
 

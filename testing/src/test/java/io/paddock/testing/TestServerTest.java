@@ -75,6 +75,7 @@ class TestServerTest {
         }
         left.removeAll(before);
         assertThat(left).isEmpty();
+        TestEnsemble.of(3).close(); // Only the members of an ensemble need temporary folders.
         // Other JVMs share the temporary directory, and have such folders for a moment.
         Set<Path> added = new TreeSet<>(temporaryFolders());
         added.removeAll(files);
