@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *       <em>window</em>.
  *   <li>A client pings at least every 1/3 of its timeout. So a silence above 2/3 is abnormal, and a server that fails for less than 1/3 cannot cause
  *       an expiry.
- *   <li>An election or a pause of the leader restarts all timeouts. So only the client's own server can cause an expiry.
+ *   <li>An election restarts all timeouts, and a pause of the leader extends them. So only the client's own server can cause an expiry.
  * </ol>
  *
  * Immutable.
