@@ -2,7 +2,7 @@ package io.paddock.client;
 
 /** Where a client stands with its session (specification, client protocol 6.4). */
 public enum SessionState {
-    /** No connection: before the first one, or after one was lost. The session may live on and its watches with it. */
+    /** There is no connection, or the server has not restored the watches yet. The session and its watches may still be alive. */
     CONNECTING,
     /** Requests are answered, writes included. */
     CONNECTED,
