@@ -266,6 +266,12 @@ STEPS = [
         (*CLUSTER, "client/tests/", "server/tools/tests/"),
         classes(OLDER_SERVER_TESTS),
     ),
+    maven(
+        f"release-{COMMITS['1.1.0']}-secret",  # The last release without sessionSecretFile.
+        "src-test/interop",
+        "SessionSecretTest#aLeaderWithoutTheSecretReplicatesProtectedSessionsAndItsOwnSessionsStillMove",
+        '"-Dpaddock.release=$(src-test/support/release-distribution 1.1.0)"',
+    ),
     *(
         Step(
             f"zookeeper-{each}",
