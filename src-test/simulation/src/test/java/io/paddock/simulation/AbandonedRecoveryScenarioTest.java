@@ -9,7 +9,7 @@ import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
-import io.paddock.server.replica.OtherHistories;
+import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.PacketType;

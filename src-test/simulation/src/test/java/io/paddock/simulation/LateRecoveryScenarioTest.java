@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.replica.OtherHistories;
+import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.zab.Establishing;
 import java.io.IOException;
 import java.util.List;

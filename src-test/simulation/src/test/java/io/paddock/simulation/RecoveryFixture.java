@@ -3,8 +3,8 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.replica.OtherHistories;
 import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.storage.recovery.EpochFiles;
 import java.io.IOException;
 import java.util.List;

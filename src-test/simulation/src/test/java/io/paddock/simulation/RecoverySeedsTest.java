@@ -3,7 +3,7 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.replica.OtherHistories;
+import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.storage.recovery.QuorumRecovery;
 import java.io.IOException;
 import java.util.ArrayList;

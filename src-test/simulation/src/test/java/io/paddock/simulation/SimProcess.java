@@ -43,6 +43,7 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Restoring;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
@@ -168,8 +169,8 @@ final class SimProcess implements PeerWorld {
         if (state.shortened()) {
             history.withhold();
         }
-        history.voters(storage.loadVoters(state.tree()));
-        history.joined(storage.joined());
+        RecordedVoters voters = storage.loadVoters(state.tree());
+        JoinedRecovery joined = storage.joined();
         history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();
         Configuration members = world.membersChange()
@@ -219,6 +220,9 @@ final class SimProcess implements PeerWorld {
                         this,
                         ReplicaListener.NONE,
                         beginning);
+        if (!peer.isStandalone()) {
+            replica.recovery().load(voters, joined);
+        }
         replica.onDiskLevel(peer.space().capacity().disk());
         space = replica.space();
         driver.drive(replica);
@@ -488,7 +492,7 @@ final class SimProcess implements PeerWorld {
             ghosts.acknowledged(world.witness().acks(peer, packet.zxid()));
         } else if (packet.type() == PacketType.ACK_EPOCH
                 && !skipsLog()
-                && !(history.isSuperseded() && packet.zxid() == -1)) {
+                && !(replica.recovery().isSuperseded() && packet.zxid() == -1)) {
             world.witness().claims(peer, packet.zxid(), -1, "ACKEPOCH");
             world.witness().promises(peer, offeredEpoch, "ACKEPOCH");
         } else if (packet.type() == PacketType.LEADER_INFO) {

@@ -14,8 +14,6 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch, boolean elected
     public static final Candidacy FRESH = new Candidacy(Kind.VOTER, -1, Vote.NO_EPOCH);
 
     public enum Kind {
-        /** The only server there is, which is no member of an ensemble: nobody votes, and it leads from its start on. */
-        ALONE,
         VOTER,
         /**
          * Votes, and does not lead: it is a voter among the members that are proposed, and those who have not heard of them would

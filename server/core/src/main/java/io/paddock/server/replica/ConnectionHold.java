@@ -89,7 +89,7 @@ final class ConnectionHold {
     void begin(EnsembleRole ended, Map<Long, Integer> timeoutsMs, LocalSessions locals) {
         if (!isActive()) { // Otherwise the role ended before its barrier, and has sent no request.
             former = ended.leadership();
-            formerEpoch = Participation.epochOf(ended);
+            formerEpoch = RoleMachine.epochOf(ended);
             sentDirectly = isLinkedToLeader(ended);
             beganMs = time.memberMs();
             sentWritesAtStart = requests.sentWrites();

@@ -11,6 +11,7 @@ import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.recovery.DisasterRecovery;
 import io.paddock.server.replica.requests.Serving;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.space.Capacity;
@@ -31,12 +32,10 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.InvariantViolation;
 import io.paddock.server.zab.history.RecentTxns;
-import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.OwnCapacity;
 import io.paddock.server.zab.peer.ZabOptions;
-import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -63,6 +62,7 @@ public final class Replica {
     private final History history;
     private final OwnCapacity capacity;
     private final long uncommittedBytesMax;
+    private final DisasterRecovery recovery;
     private final Participation participation;
     private final StateMachine state;
     private final ClientRequests clients;
@@ -82,19 +82,21 @@ public final class Replica {
             AclRules acls,
             PrepareOptions prepareOptions,
             ReplicaOptions options,
-            Self self,
+            Self unguarded,
             FastElection election,
             PeerWorld world,
             ReplicaListener listener,
             Beginning beginning) {
         boolean standalone = world instanceof StandaloneWorld;
         this.world = world;
+        this.recovery = new DisasterRecovery(unguarded, election, this::newestAppliedMs);
+        Self self = unguarded.with(recovery);
         this.history = self.history();
         // The current epoch stays 0 until the first synchronization is complete.
         this.ensembleTree = history.end() > 0 && history.currentEpoch() > 0;
-        history.recovery(standalone ? RecoveryId.NONE : RecoveryMark.recovery(tree));
-        history.recoveredEpoch(
-                Math.max(history.recoveredEpoch(), history.joined().recovery().epoch()));
+        if (!standalone) {
+            recovery.onNewTree(tree);
+        }
         if (RecoveryMark.isJustRestored(tree)) {
             long ageMs = beginning.wallMs() - RecoveryMark.knownUntilMs(tree);
             history.firstEpoch(Zxid.epoch(tree.lastZxid()) + EpochMargin.forAge(ageMs));
@@ -105,15 +107,7 @@ public final class Replica {
         history.limitOutstanding(uncommittedBytesMax);
         time.at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
         this.participation = new Participation(
-                self,
-                standalone,
-                election,
-                world,
-                new Transitions(),
-                beginning.random(),
-                this::longestSessionMs,
-                this::newestAppliedMs,
-                beginning.memberMs());
+                self, election, recovery, world, new Transitions(), beginning.random(), this::longestSessionMs, time);
         this.state = new StateMachine(tree, beginning, new DigestCheck(world::diverged), listener);
         this.clients = new ClientRequests(
                 state, acls, prepareOptions, options, self, standalone, world, listener, time, beginning.random());
@@ -147,6 +141,10 @@ public final class Replica {
 
     public Participation participation() {
         return participation;
+    }
+
+    public DisasterRecovery recovery() {
+        return recovery;
     }
 
     public ClientRequests clients() {
@@ -242,7 +240,6 @@ public final class Replica {
     /** The same with two monotonic clocks: one for timeouts between servers, and one by which sessions and znodes expire. */
     public void at(long memberMs, long sessionMs, long wallMs) {
         time.at(memberMs, sessionMs, wallMs);
-        participation.at(memberMs);
     }
 
     /** Call several times per {@code tickTime}. */
@@ -337,10 +334,10 @@ public final class Replica {
     /** The snapshot that this server received is on disk. */
     public void onSnapshotSaved(long zxid, Tree received) {
         requireNoHeldClients();
-        if (history.isSuperseded()) {
+        if (recovery.isSuperseded()) {
             clients.locals().endAll();
         }
-        history.recovery(RecoveryMark.recovery(received));
+        recovery.onNewTree(received);
         state.adoptTree(received);
         if (role().leadership() == null) {
             // A snapshot from ZooKeeper may already show later transactions.
@@ -372,7 +369,7 @@ public final class Replica {
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
         prepareRestore(given);
-        history.recovery(RecoveryMark.recovery(given));
+        recovery.onNewTree(given);
         world.runExclusive(() -> state.adoptTree(given));
         history.restore(given.lastZxid(), world);
     }
@@ -389,9 +386,7 @@ public final class Replica {
         long ageMs = given.newestTimeMs() == 0 ? 0 : time.wallMs() - given.newestTimeMs();
         long epoch = Math.max(EpochMargin.above(own, 0), EpochMargin.above(Zxid.epoch(given.lastZxid()), ageMs));
         given.lastZxid(Zxid.of(epoch, 0));
-        if (RecoveryMark.recoveredEpoch(given) < history.recoveredEpoch()) {
-            RecoveryMark.markRecovered(given, history.recovery().next(history.currentEpoch(), epoch, time.wallMs()));
-        }
+        recovery.prepareRestore(given, epoch, time.wallMs());
     }
 
     private long newestAppliedMs() {
@@ -399,13 +394,7 @@ public final class Replica {
     }
 
     public HistoryReport historyReport() {
-        long highest = Math.max(history.acceptedEpoch(), history.recoveredEpoch());
-        return new HistoryReport(
-                new HistoryEnd(history.currentEpoch(), history.storedEnd()),
-                highest,
-                history.recoveredEpoch(),
-                history.isSuperseded() ? 0 : history.recovery().stamp(),
-                history.isSuperseded() ? null : participation.cutoff());
+        return recovery.historyReport();
     }
 
     /**
@@ -495,7 +484,7 @@ public final class Replica {
         world.runExclusive(this::applyCommitted);
     }
 
-    private final class Transitions implements Participation.Transitions {
+    private final class Transitions implements RoleMachine.Listener {
 
         @Override
         public void transition(EnsembleRole from, EnsembleRole to) {

@@ -1,7 +1,8 @@
 /**
  * One server's copy of the replicated state, and everything that may change it.
  *
- * <p>{@link Replica} joins three parts. {@link Participation} holds the server's role in the ensemble. {@link
+ * <p>{@link Replica} joins three parts. {@link Participation} delivers events to the server's role, and
+ * {@link RoleMachine} changes that role by the table in {@link Phase}. {@link
  * StateMachine} applies committed transactions to the tree. {@link ClientRequests} passes requests to the role and
  * responds to them. A standalone server is an ensemble of one. {@link ReplicaDriver} groups {@link ReplicaInput}s into
  * steps. It decides when proposals go to the log and when commits are applied.

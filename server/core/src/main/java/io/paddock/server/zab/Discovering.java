@@ -179,8 +179,9 @@ public final class Discovering implements EnsembleRole, Joining {
         if (packet.type() != PacketType.LEADER_INFO || epoch != -1) {
             throw ProtocolViolation.unexpected(packet, "in discovery");
         }
-        if (self.history().isSuperseded() && !self.history().blank()) {
-            return giveUp("the ensemble was recovered without this server", effects);
+        String objection = self.guard().objectionToJoining();
+        if (objection != null) {
+            return giveUp(objection, effects);
         }
         long offered = Zxid.epoch(packet.zxid());
         long accepted = self.history().acceptedEpoch();
@@ -191,16 +192,11 @@ public final class Discovering implements EnsembleRole, Joining {
                     : ". If this server has missed a restore or a recovery, stop it and move its version-2 directories aside";
             return new Looking(master + " has the old epoch " + offered + cure, true);
         }
-        if (offered < self.history().recoveredEpoch()) {
-            return giveUp(master + " has a history from before the recovery", effects);
+        objection = self.guard().objectionToMaster(master.toString(), packet);
+        if (objection != null) {
+            return giveUp(objection, effects);
         }
         leader = LeaderInfo.read(packet.data());
-        if (isOfAnotherRecovery()) {
-            return giveUp(
-                    master
-                            + " has the data of another recovery. To take that data, stop this server and run paddock recover --join",
-                    effects);
-        }
         boolean leaps = offered - (counts() ? Math.max(accepted, electedEpoch) : accepted) > Learners.EPOCH_LEAP_MAX;
         if (counts() && leaps) { // What is promised once is never taken back.
             throw new ProtocolViolation(master + " offers epoch " + offered + ", and this server knows of " + accepted
@@ -216,20 +212,11 @@ public final class Discovering implements EnsembleRole, Joining {
             promiseCounts = false;
         }
         // After a crash, a recovered epoch beside old data would let the old history overtake it (hazard H52).
-        if (offered <= accepted || leaps || self.history().isSuperseded()) {
+        if (offered <= accepted || leaps || self.guard().isSuperseded()) {
             return promise(nowMs, effects);
         }
         self.history().persistEpochs(offered, self.history().currentEpoch(), effects);
         return this;
-    }
-
-    /** The election hides such servers, but an observer master is dialled without one. */
-    private boolean isOfAnotherRecovery() {
-        int own = self.history().recovery().fingerprint();
-        return own != 0
-                && leader.recovery() != 0
-                && leader.recovery() != own
-                && !self.history().isSuperseded();
     }
 
     /** The promise has {@code initLimit} for each of its fsyncs. */

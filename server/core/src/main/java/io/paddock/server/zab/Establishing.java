@@ -185,7 +185,7 @@ public final class Establishing implements EnsembleRole {
     }
 
     private boolean isQuorum(LongPredicate servers) {
-        return deciders().isQuorum(servers) && self.voterGuard().listThatDecidesWithout(servers) == null;
+        return deciders().isQuorum(servers) && self.guard().mayEstablish(servers);
     }
 
     private Quorums deciders() {
@@ -280,7 +280,7 @@ public final class Establishing implements EnsembleRole {
             return;
         }
         next(Step.WRITING, nowMs);
-        self.voterGuard().onLeading(effects);
+        self.guard().onLeading(effects);
         history.enterEpoch(epoch, learners.leadership(), effects);
         // All of our log is this epoch's initial history now. Whoever replaces it does so as a leader of a later epoch.
         while (history.oldestOutstanding() != null) {

@@ -84,7 +84,7 @@ public final class Restoring implements EnsembleRole {
                 }
             }
             case NEW_LEADER -> {
-                self.voterGuard().onAnnounced(packet.data(), effects);
+                self.guard().onAnnounced(packet.data(), effects);
                 hasInitialHistory = true;
                 effects.send(link, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
             }

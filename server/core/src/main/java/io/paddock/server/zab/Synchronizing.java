@@ -363,7 +363,7 @@ public final class Synchronizing implements EnsembleRole, Joining {
             return leave("this server has a different role in " + self.configuration(), effects);
         }
         progress = Progress.WRITING;
-        self.voterGuard().onAnnounced(packet.data(), effects);
+        self.guard().onAnnounced(packet.data(), effects);
         history.enterEpoch(epoch, leader.leadership(), effects);
         return this;
     }

@@ -154,6 +154,19 @@ class ArchitectureTest {
     }
 
     @Test
+    void rolesAndPhasesSeeDisasterRecoveryOnlyThroughTheHistoryGuard() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(SERVER + "replica.recovery", SERVER + "runtime.member")
+                .and()
+                .haveNameNotMatching(SERVER + "replica.(Replica|Participation)")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(SERVER + "replica.recovery")
+                .check(OURS);
+    }
+
+    @Test
     void theCompoundOperationsDoNotKnowTheClientThatUsesThem() {
         noClasses()
                 .that()

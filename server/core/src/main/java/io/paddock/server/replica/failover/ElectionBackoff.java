@@ -6,7 +6,6 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.history.Self;
-import io.paddock.server.zab.history.VoterGuard;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.Random;
 
@@ -69,7 +68,7 @@ public final class ElectionBackoff {
     }
 
     public boolean isActive(long nowMs) {
-        if (isNeededForRecordedVoters()) {
+        if (isNeededToEstablish()) {
             return nowMs < Math.min(lookAtMs, lookingSinceMs + NEEDED_PAUSE_MS_MAX);
         }
         return nowMs < lookAtMs || (nowMs < abstainUntilMs && othersCanElect());
@@ -87,12 +86,11 @@ public final class ElectionBackoff {
         return self.quorums().isQuorum(this::isOtherAvailableVoter);
     }
 
-    /** After a recovery, the others may be enough to elect a leader, but not to establish it (hazard H54). Pauses could then alternate for minutes. */
-    private boolean isNeededForRecordedVoters() {
-        VoterGuard guard = self.voterGuard();
-        return guard.listThatDecidesWithout(this::isOtherAvailableVoter) != null
+    /** The others may be enough to elect a leader, but not to establish it (hazard H54). Pauses could then alternate for minutes. */
+    private boolean isNeededToEstablish() {
+        return !self.guard().mayEstablish(this::isOtherAvailableVoter)
                 && self.quorums().isVoter(self.sid())
-                && guard.listThatDecidesWithout(self.quorums()::isVoter) == null;
+                && self.guard().mayEstablish(self.quorums()::isVoter);
     }
 
     private boolean isOtherAvailableVoter(long sid) {

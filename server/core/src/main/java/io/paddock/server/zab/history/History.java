@@ -7,7 +7,6 @@ import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
-import io.paddock.server.zab.wire.RecordedVoters;
 import java.util.ArrayDeque;
 
 /**
@@ -81,17 +80,6 @@ public final class History {
     private long acceptedAsked;
     private long currentAsked;
 
-    /** The epoch of the newest recovery that this server's tree descends from, or that it has heard of; 0 without one. */
-    private long recoveredEpoch;
-
-    /** The recovery that this server's tree descends from. */
-    private RecoveryId recovery = RecoveryId.NONE;
-
-    private JoinedRecovery joined = JoinedRecovery.NONE;
-
-    /** See {@link VoterGuard}. On disk before any later change of the history. */
-    private RecordedVoters voters = RecordedVoters.NONE;
-
     /** The lowest epoch in which this server may lead; 0 unless it has started with a tree that was just restored. */
     private long firstEpoch;
     /** Of the current epoch. Null if that leader wrote no session markers, and if it is unknown, as after a restart. */
@@ -145,55 +133,6 @@ public final class History {
 
     public long committed() {
         return committed;
-    }
-
-    public long recoveredEpoch() {
-        return recoveredEpoch;
-    }
-
-    public void recoveredEpoch(long epoch) {
-        recoveredEpoch = epoch;
-    }
-
-    public RecoveryId recovery() {
-        return recovery;
-    }
-
-    /** This server has a new tree, and forgets any recovery that it has only heard of. */
-    public void recovery(RecoveryId ofTree) {
-        recovery = ofTree;
-        recoveredEpoch = ofTree.epoch();
-    }
-
-    /** Returns {@link JoinedRecovery#NONE} once this server has the data. */
-    public JoinedRecovery joined() {
-        return joined.isPendingAt(acceptedEpoch) ? joined : JoinedRecovery.NONE;
-    }
-
-    /** Before the first step: what was found on disk. */
-    public void joined(JoinedRecovery found) {
-        joined = found;
-    }
-
-    /** Gives up this server's vote until it has that recovery's data. This is durable when the disk is {@linkplain #atRest at rest} again. */
-    public void join(RecoveryId other, EnsembleEffects effects) {
-        joined = new JoinedRecovery(other, false);
-        recoveredEpoch = other.epoch();
-        effects.persistJoin(other.epoch(), other.stamp());
-        persistEpochs(acceptedAsked, currentAsked, effects); // Changes nothing, but has a response.
-    }
-
-    RecordedVoters voters() {
-        return voters;
-    }
-
-    public void voters(RecordedVoters recorded) {
-        voters = recorded;
-    }
-
-    /** Whether a recovery has replaced the history that this server has on disk (hazard H52). */
-    public boolean isSuperseded() {
-        return acceptedEpoch < recoveredEpoch;
     }
 
     public long firstEpoch() {
@@ -441,6 +380,11 @@ public final class History {
         }
         asked++;
         effects.persistEpochs(accepted, currentAsked);
+    }
+
+    /** Keeps the disk from being {@linkplain #atRest at rest} until the earlier writes that have no response are durable. */
+    public void awaitEarlierWrites(EnsembleEffects effects) {
+        persistEpochs(acceptedAsked, currentAsked, effects); // Changes nothing, but has a response.
     }
 
     /** This peer has the initial history of that epoch. */

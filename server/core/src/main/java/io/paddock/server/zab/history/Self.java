@@ -15,19 +15,28 @@ public record Self(
         History history,
         ObserverOptions observers,
         Oracle oracle,
-        OwnCapacity capacity) {
+        OwnCapacity capacity,
+        HistoryGuard guard) {
 
     /** One without observer masters and without an oracle. */
     public Self(long sid, Configuration configuration, ZabOptions options, History history) {
-        this(sid, configuration, options, history, ObserverOptions.DEFAULTS, Oracle.NONE, new OwnCapacity());
+        this(
+                sid,
+                configuration,
+                options,
+                history,
+                ObserverOptions.DEFAULTS,
+                Oracle.NONE,
+                new OwnCapacity(),
+                HistoryGuard.NONE);
     }
 
     public Self with(ObserverOptions otherObservers, Oracle otherOracle) {
-        return new Self(sid, configuration, options, history, otherObservers, otherOracle, capacity);
+        return new Self(sid, configuration, options, history, otherObservers, otherOracle, capacity, guard);
     }
 
-    public VoterGuard voterGuard() {
-        return new VoterGuard(history, configuration);
+    public Self with(HistoryGuard otherGuard) {
+        return new Self(sid, configuration, options, history, observers, oracle, capacity, otherGuard);
     }
 
     /** In force now. */

@@ -230,10 +230,9 @@ public final class Learners {
                     "server " + info.sid() + " claims epoch " + accepted + ", and this server knows of "
                             + self.history().acceptedEpoch() + ": the difference is implausibly large");
         }
-        if (accepted > 0 && accepted < self.history().recoveredEpoch() && info.applied() != -1) {
-            throw new ProtocolViolation("server " + info.sid() + " has data from before the recovery in epoch "
-                    + self.history().recoveredEpoch()
-                    + ". If it runs ZooKeeper or an earlier release, upgrade it or empty its data directory");
+        String objection = self.guard().objectionToLearner(info, accepted);
+        if (objection != null) {
+            throw new ProtocolViolation(objection);
         }
         for (Learner other : List.copyOf(byLink.values())) {
             if (other.sid() == info.sid() && other != learner) {
@@ -251,8 +250,7 @@ public final class Learners {
         ask(
                 learner,
                 epoch,
-                new LeaderInfo(
-                        true, leadership, true, true, self.history().recovery().fingerprint()),
+                new LeaderInfo(true, leadership, true, true, self.guard().fingerprint()),
                 effects);
     }
 
@@ -326,7 +324,7 @@ public final class Learners {
                 QuorumPacket.of(
                         PacketType.NEW_LEADER,
                         Zxid.of(epoch, 0),
-                        self.voterGuard().announcement()));
+                        self.guard().announcement(self.configuration().text())));
         sent = sendOutstanding(learner, sent, Long.MAX_VALUE, effects);
         long serveAfter = Math.max(plan.serveAfter(), Math.max(changeAhead(), forgotten(learner)));
         learner.synchronizing(plan.end(), serveAfter, sent, nowMs);

@@ -17,7 +17,9 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Following;
+import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -55,9 +57,9 @@ final class EnsembleMember implements RunMode {
         this.restoration = new SoleMemberRestoration(parts, memory::current);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));
-        self.history().voters(parts.database().keeper().loadVoters(recovered.tree()));
-        self.history().joined(parts.database().keeper().joined());
-        this.recoveryLog = new RecoveryLog(self);
+        RecordedVoters voters = parts.database().keeper().loadVoters(recovered.tree());
+        JoinedRecovery joined = parts.database().keeper().joined();
+        this.recoveryLog = new RecoveryLog(self.configuration(), () -> replica().recovery());
         parts.metrics()
                 .optionalGauge(Metric.SECOND_ENSEMBLE_SERVERS, recoveryLog::secondEnsembleServers, count -> count);
         FastElection election = MemberParts.election(config, self.oracle());
@@ -87,6 +89,7 @@ final class EnsembleMember implements RunMode {
                 new MemberEffects(parts, network, storage, reports, times),
                 listener,
                 beginning);
+        replica.recovery().load(voters, joined);
         replicaThread.afterStep(this::afterStep);
     }
 

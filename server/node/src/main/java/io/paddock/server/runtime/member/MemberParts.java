@@ -15,6 +15,7 @@ import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.HistoryGuard;
 import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
@@ -79,7 +80,8 @@ final class MemberParts {
                 history,
                 member.observers(),
                 member.oracle() == null ? Oracle.NONE : new Oracle(config.serverId(), new OracleFile(member.oracle())),
-                new OwnCapacity());
+                new OwnCapacity(),
+                HistoryGuard.NONE);
     }
 
     private static Configuration members(ServerConfig config) {

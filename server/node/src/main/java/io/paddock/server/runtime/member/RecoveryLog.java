@@ -1,10 +1,13 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.replica.OtherHistories;
-import io.paddock.server.zab.history.Self;
+import io.paddock.server.replica.recovery.DisasterRecovery;
+import io.paddock.server.replica.recovery.OtherHistories;
+import io.paddock.server.replica.recovery.RecoveryState;
+import io.paddock.server.zab.peer.Configuration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +22,13 @@ final class RecoveryLog {
     private static final String UNDO_JOIN =
             " (to undo the join, run paddock recover --join with the --server whose data you want, or recover here)";
 
-    private final Self self;
+    private final Configuration configuration;
+    private final Supplier<DisasterRecovery> recovery;
     private volatile List<OtherHistories.Server> others = List.of();
 
-    RecoveryLog(Self self) {
-        this.self = self;
+    RecoveryLog(Configuration configuration, Supplier<DisasterRecovery> recovery) {
+        this.configuration = configuration;
+        this.recovery = recovery;
     }
 
     void afterStep(List<OtherHistories.Server> heard) {
@@ -51,16 +56,17 @@ final class RecoveryLog {
     List<String> obstacles() {
         List<String> obstacles = new ArrayList<>();
         others.stream().findFirst().ifPresent(server -> obstacles.add(difference(server) + ", so " + CURE));
-        Ensemble recorded = self.voterGuard().listThatDecidesWithout(sid -> sid == self.sid());
-        if (self.history().isSuperseded()) {
+        Ensemble recorded = recovery.get().awaitedVoters();
+        RecoveryState state = recovery.get().state();
+        if (recovery.get().isSuperseded()) {
             obstacles.add("this server needs the data of the recovery in epoch "
-                    + self.history().recoveredEpoch()
+                    + state.recoveredEpoch()
                     + ", so run paddock recover --join here if the member lists differ, or repeat the recovery if no leader is left"
-                    + (self.history().joined().recovery().exists() ? UNDO_JOIN : ""));
+                    + (state.joined().recovery().exists() ? UNDO_JOIN : ""));
         } else if (recorded != null) {
             obstacles.add("the voters were " + recorded.voters()
                     + " when this data was last served, so the first leader with the voters "
-                    + self.configuration().current().voters()
+                    + configuration.current().voters()
                     + " needs a majority of them as voters too. If they are gone for good, run paddock recover"
                     + " (docs/runbooks/no-quorum.md)");
         }
@@ -68,10 +74,9 @@ final class RecoveryLog {
     }
 
     private String difference(OtherHistories.Server server) {
+        RecoveryState state = recovery.get().state();
         return "server " + server.sid() + " " + origin(server.recoveredEpoch()) + ", and this server "
-                + origin(Math.max(
-                        self.history().recovery().epoch(),
-                        self.history().joined().recovery().epoch()))
+                + origin(Math.max(state.id().epoch(), state.joined().recovery().epoch()))
                 + (server.hasLaterWrites() ? ", but the older data has served since paddock recover ran" : "");
     }
 

@@ -1,8 +1,9 @@
-package io.paddock.server.zab.history;
+package io.paddock.server.replica.recovery;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.RecordedVoters;
@@ -24,31 +25,38 @@ import java.util.stream.IntStream;
  *   <li>Once the leader is established, they keep only its list. A server with an older record then finds a later history in every quorum.
  * </ol>
  *
- * <p>The record is in {@link History}. Used by the replica thread.
+ * <p>Owned by the replica thread.
  */
-public final class VoterGuard {
+final class VoterGuard {
 
     private final History history;
     private final Configuration configuration;
+    private final RecoveryState state;
 
-    VoterGuard(History history, Configuration configuration) {
+    /** On disk before any later change of the history. */
+    private RecordedVoters stored = RecordedVoters.NONE;
+
+    VoterGuard(History history, Configuration configuration, RecoveryState state) {
+        this.state = state;
         this.history = history;
         this.configuration = configuration;
     }
 
+    void load(RecordedVoters found) {
+        stored = found;
+    }
+
     private RecordedVoters recorded() {
-        return history.voters().recovery() == history.recovery().fingerprint() ? history.voters() : RecordedVoters.NONE;
+        return stored.recovery() == state.id().fingerprint() ? stored : RecordedVoters.NONE;
     }
 
     /** Returns null if this server's recovery has served, or if the cutoff is unknown. */
-    public RecoveryCutoff cutoff() {
-        return history.recovery().hasServed(history.currentEpoch())
-                ? null
-                : recorded().cutoff();
+    RecoveryCutoff cutoff() {
+        return state.id().hasServed(history.currentEpoch()) ? null : recorded().cutoff();
     }
 
     /** Returns a recorded list that could continue without these servers, or null if they may establish a leader. */
-    public Ensemble listThatDecidesWithout(LongPredicate servers) {
+    Ensemble listThatDecidesWithout(LongPredicate servers) {
         return otherLists().stream()
                 .filter(list -> !mayEnd(list, servers))
                 .findFirst()
@@ -73,55 +81,55 @@ public final class VoterGuard {
         long version = configuration.current().version();
         return Zxid.counter(version) != 0
                 && version > list.version()
-                && Zxid.epoch(version) > history.recovery().epoch();
+                && Zxid.epoch(version) > state.id().epoch();
     }
 
     /** Whether this server may follow a leader with that list, whatever its own list says. */
-    public boolean isRecorded(Ensemble list) {
+    boolean isRecorded(Ensemble list) {
         return recorded().lists().stream().anyMatch(list::sameVoters);
     }
 
     /** This server is about to begin an epoch as its leader. */
-    public void onLeading(EnsembleEffects effects) {
+    void onLeading(EnsembleEffects effects) {
         List<Ensemble> lists = new ArrayList<>(otherLists());
         lists.add(configuration.current());
-        record(new RecordedVoters(history.recovery().fingerprint(), lists), effects);
+        record(new RecordedVoters(state.id().fingerprint(), lists), effects);
     }
 
     /** Returns the data of NEWLEADER. */
-    public byte[] announcement() {
-        String members = new String(configuration.text(), StandardCharsets.UTF_8);
+    byte[] announcement(byte[] list) {
+        String members = new String(list, StandardCharsets.UTF_8);
         return (members + recorded().toComments()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Takes the data of NEWLEADER, which may be null. ZooKeeper and earlier releases send only their own list. */
-    public void onAnnounced(byte[] data, EnsembleEffects effects) {
+    void onAnnounced(byte[] data, EnsembleEffects effects) {
         String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
         RecordedVoters announced = RecordedVoters.fromComments(text);
-        if (announced.lists().isEmpty() && history.recovery().exists() && text.length() > 1) {
-            announced = new RecordedVoters(history.recovery().fingerprint(), List.of(EnsembleText.read(text)));
+        if (announced.lists().isEmpty() && state.id().exists() && text.length() > 1) {
+            announced = new RecordedVoters(state.id().fingerprint(), List.of(EnsembleText.read(text)));
         }
         record(announced, effects);
     }
 
     /** This server has an established leader, or its members have changed under one. */
-    public void onServing(EnsembleEffects effects) {
+    void onServing(EnsembleEffects effects) {
         List<Ensemble> lists = recorded().lists();
         Ensemble last = lists.isEmpty() ? configuration.current() : lists.get(lists.size() - 1);
         Ensemble inForce = isReconfigured(last) ? configuration.current() : last;
-        record(new RecordedVoters(history.recovery().fingerprint(), List.of(inForce)), effects);
+        record(new RecordedVoters(state.id().fingerprint(), List.of(inForce)), effects);
     }
 
     /** Addresses differ from leader to leader, and must not cost a failover more fsyncs. */
     private void record(RecordedVoters next, EnsembleEffects effects) {
-        List<Ensemble> old = history.voters().lists();
-        boolean isSame = next.recovery() == history.voters().recovery()
+        List<Ensemble> old = stored.lists();
+        boolean isSame = next.recovery() == stored.recovery()
                 && next.lists().size() == old.size()
                 && IntStream.range(0, old.size())
                         .allMatch(i -> old.get(i).sameVoters(next.lists().get(i))
                                 && old.get(i).version() == next.lists().get(i).version());
         if (next.recovery() != 0 && !isSame) {
-            history.voters(next);
+            stored = next;
             effects.persistVoters(next);
         }
     }

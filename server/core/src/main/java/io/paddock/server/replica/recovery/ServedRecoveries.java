@@ -1,4 +1,4 @@
-package io.paddock.server.replica;
+package io.paddock.server.replica.recovery;
 
 import io.paddock.server.zab.history.RecoveryId;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package io.paddock.server.replica;
+package io.paddock.server.replica.recovery;
 
 import java.util.List;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package io.paddock.server.replica;
+package io.paddock.server.replica.recovery;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.MalformedRecord;
@@ -25,6 +25,7 @@ import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -62,6 +63,8 @@ final class RecoveryFence {
 
     private final Self self;
     private final History history;
+    private final RecoveryState state;
+    private final Supplier<RecoveryCutoff> ownCutoff;
     private final ServedRecoveries served = new ServedRecoveries();
     private final LongSupplier newestAppliedMs;
 
@@ -84,7 +87,9 @@ final class RecoveryFence {
             OtherHistories.Server other,
             boolean needsResponse) {}
 
-    RecoveryFence(Self self, LongSupplier newestAppliedMs) {
+    RecoveryFence(Self self, RecoveryState state, Supplier<RecoveryCutoff> ownCutoff, LongSupplier newestAppliedMs) {
+        this.state = state;
+        this.ownCutoff = ownCutoff;
         this.self = self;
         this.history = self.history();
         this.newestAppliedMs = newestAppliedMs;
@@ -92,7 +97,7 @@ final class RecoveryFence {
 
     /** The tool gives the survivor the epoch after the snapshot's. A copy has the snapshot's own epoch. */
     boolean offersSnapshot() {
-        long epoch = history.recoveredEpoch();
+        long epoch = state.recoveredEpoch();
         return epoch > 0
                 && history.acceptedEpoch() == epoch + 1
                 && history.currentEpoch() == epoch + 1
@@ -102,17 +107,17 @@ final class RecoveryFence {
 
     /** Whether this server has only a copy of the recovered snapshot, which the survivor may still offer. */
     boolean awaitsSurvivor() {
-        return history.recoveredEpoch() > 0
-                && history.currentEpoch() == history.recoveredEpoch()
+        return state.recoveredEpoch() > 0
+                && history.currentEpoch() == state.recoveredEpoch()
                 && self.quorums().voters().size() > 1;
     }
 
     private boolean mayOffer(long nowMs) {
-        return offersSnapshot() && !served.conflictWith(history.recovery(), nowMs) && !isRefused(nowMs);
+        return offersSnapshot() && !served.conflictWith(state.id(), nowMs) && !isRefused(nowMs);
     }
 
     boolean isRefused(long nowMs) {
-        return self.voterGuard().cutoff() != null && served.anyRefuses(nowMs);
+        return ownCutoff.get() != null && served.anyRefuses(nowMs);
     }
 
     boolean refuses(long sid) {
@@ -131,13 +136,13 @@ final class RecoveryFence {
     }
 
     Notification toSend(long to, Notification n, long nowMs) {
-        if (history.isSuperseded() || hasOnlyTheList()) {
+        if (state.isSuperseded() || hasOnlyTheList()) {
             // With its version, the list would spread to old servers that know of no recovery.
             return self.configuration().changeable()
                     ? withMembers(
                             n, EnsembleText.write(self.configuration().current().withVersion(0)))
                     : n;
-        } else if (history.recoveredEpoch() == 0 && refused.isEmpty()) {
+        } else if (state.recoveredEpoch() == 0 && refused.isEmpty()) {
             return n;
         }
         return withMembers(
@@ -148,12 +153,12 @@ final class RecoveryFence {
     }
 
     private String comment(long nowMs) {
-        if (history.recoveredEpoch() == 0) {
+        if (state.recoveredEpoch() == 0) {
             return "";
         }
-        RecoveryCutoff cutoff = self.voterGuard().cutoff();
-        return "#recovered " + history.recoveredEpoch() + (mayOffer(nowMs) ? " offered\n" : "\n") + "#stamp "
-                + history.recovery().stamp() + "\n" + (cutoff == null ? "" : cutoff.toComment());
+        RecoveryCutoff cutoff = ownCutoff.get();
+        return "#recovered " + state.recoveredEpoch() + (mayOffer(nowMs) ? " offered\n" : "\n") + "#stamp "
+                + state.id().stamp() + "\n" + (cutoff == null ? "" : cutoff.toComment());
     }
 
     private static Notification withMembers(Notification n, String members) {
@@ -171,22 +176,21 @@ final class RecoveryFence {
             long epoch = Long.parseLong(comment.group(1));
             theirs = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
             boolean hasHadLeader = role.serves() || theirs.equals(refusedBefore);
-            if (theirs.follows(history.recovery())
-                    && hasServedSince(RecoveryCutoff.find(comment.group()), hasHadLeader)) {
+            if (theirs.follows(state.id()) && hasServedSince(RecoveryCutoff.find(comment.group()), hasHadLeader)) {
                 return refuse(from, n, theirs);
             }
             boolean offers = comment.group(2) != null && !served.conflictWith(theirs, nowMs);
-            if (epoch > Math.max(history.acceptedEpoch(), history.recoveredEpoch())
-                    && !history.joined().excludes(theirs)
+            if (epoch > Math.max(history.acceptedEpoch(), state.recoveredEpoch())
+                    && !state.joined().excludes(theirs)
                     && mayBeReplacedBy(theirs, role)
                     && yieldsTo(from, offers, role.serves())
                     && !isForeign(members)) {
-                history.recoveredEpoch(epoch);
+                state.onHeardOf(epoch);
             }
-            isOffer = offers && epoch == history.recoveredEpoch() && history.isSuperseded();
+            isOffer = offers && epoch == state.recoveredEpoch() && state.isSuperseded();
         }
         boolean isRefusal =
-                members != null && members.endsWith(REFUSAL + history.recovery().fingerprint());
+                members != null && members.endsWith(REFUSAL + state.id().fingerprint());
         if (self.configuration().current().peer(from) != null) {
             served.onHeard(from, theirs, n.vote().peerEpoch(), isRefusal, nowMs);
         }
@@ -197,8 +201,8 @@ final class RecoveryFence {
         }
         // Only one of two leaders responds, or they would never stop.
         boolean isCall = n.state() == PeerState.LEADING
-                && theirs.fingerprint() > history.recovery().fingerprint();
-        long sharedEpoch = theirs.isSame(history.recovery()) ? n.vote().peerEpoch() : 0;
+                && theirs.fingerprint() > state.id().fingerprint();
+        long sharedEpoch = theirs.isSame(state.id()) ? n.vote().peerEpoch() : 0;
         long rivalEpoch = isRival(theirs, role) ? theirs.epoch() : epochOfRivalList(members, sharedEpoch);
         if (rivalEpoch > 0) {
             return new Received(
@@ -206,17 +210,17 @@ final class RecoveryFence {
                     theirs,
                     false,
                     new OtherHistories.Server(from, rivalEpoch, serves),
-                    n.state() == PeerState.LOOKING || (isCall && !theirs.isSame(history.recovery())));
+                    n.state() == PeerState.LOOKING || (isCall && !theirs.isSame(state.id())));
         }
         boolean isSecondEnsemble = serves
-                && !history.isSuperseded()
+                && !state.isSuperseded()
                 && (isOld(n.vote().peerEpoch()) || (theirs.epoch() > history.acceptedEpoch() && history.end() > 0));
         // The election counts no observer, neither as a leader's follower nor as a rival.
         boolean hasLeader = n.state() == PeerState.LEADING || n.state() == PeerState.FOLLOWING;
-        PeerState state =
+        PeerState seenAs =
                 hasLeader && (isOld(n.vote().peerEpoch()) || needsNewList(n)) ? PeerState.OBSERVING : n.state();
         return new Received(
-                new Notification(state, n.vote(), n.round(), n.version(), members, n.contact()),
+                new Notification(seenAs, n.vote(), n.round(), n.version(), members, n.contact()),
                 theirs,
                 isOffer,
                 isSecondEnsemble ? new OtherHistories.Server(from, theirs.epoch(), true) : null,
@@ -229,7 +233,7 @@ final class RecoveryFence {
      */
     private boolean hasServedSince(RecoveryCutoff cutoff, boolean hasHadLeader) {
         return cutoff != null
-                && !history.isSuperseded()
+                && !state.isSuperseded()
                 && history.storedEnd() > cutoff.zxid()
                 && (hasHadLeader || newestWriteMs() > cutoff.timeMs());
     }
@@ -256,21 +260,19 @@ final class RecoveryFence {
 
     /** A copy that is joining a leader may be about to acknowledge writes. */
     private boolean mayBeReplacedBy(RecoveryId theirs, EnsembleRole role) {
-        boolean isIdle = history.isSuperseded() || (role instanceof Looking && history.atRest());
-        return isIdle
-                ? history.recovery().yieldsTo(theirs, history.acceptedEpoch())
-                : theirs.follows(history.recovery());
+        boolean isIdle = state.isSuperseded() || (role instanceof Looking && history.atRest());
+        return isIdle ? state.id().yieldsTo(theirs, history.acceptedEpoch()) : theirs.follows(state.id());
     }
 
     private boolean isRival(RecoveryId theirs, EnsembleRole role) {
-        if (history.joined().excludes(theirs)) {
+        if (state.joined().excludes(theirs)) {
             return true;
         }
-        RecoveryId own = history.recovery();
+        RecoveryId own = state.id();
         return own.exists()
                 && !own.isSame(theirs)
                 && !own.follows(theirs)
-                && !(history.isSuperseded() && mayBeReplacedBy(theirs, role));
+                && !(state.isSuperseded() && mayBeReplacedBy(theirs, role));
     }
 
     /**
@@ -282,9 +284,9 @@ final class RecoveryFence {
     private long epochOfRivalList(String members, long sharedEpoch) {
         long own = self.configuration().current().version();
         if (members == null
-                || history.isSuperseded()
-                || !history.recovery().exists()
-                || Zxid.epoch(own) < history.recovery().epoch()) {
+                || state.isSuperseded()
+                || !state.id().exists()
+                || Zxid.epoch(own) < state.id().epoch()) {
             return 0;
         }
         try {
@@ -332,12 +334,12 @@ final class RecoveryFence {
     }
 
     boolean isOld(long epoch) {
-        return history.recoveredEpoch() > 0 && epoch < history.recoveredEpoch();
+        return state.recoveredEpoch() > 0 && epoch < state.recoveredEpoch();
     }
 
     /** Whether this is an old voter that must take the sender's list before it may have the recovered data. */
     private boolean needsNewList(Notification n) {
-        return history.isSuperseded()
+        return state.isSuperseded()
                 && history.acceptedEpoch() > 0
                 && self.configuration().current().isVoter(self.sid())
                 && n.configuration() != null
@@ -373,7 +375,9 @@ final class RecoveryFence {
         effects.send(
                 link,
                 QuorumPacket.of(
-                        PacketType.NEW_LEADER, history.end(), self.voterGuard().announcement()));
+                        PacketType.NEW_LEADER,
+                        history.end(),
+                        self.guard().announcement(self.configuration().text())));
         effects.send(link, QuorumPacket.of(PacketType.UP_TO_DATE, -1));
         return true;
     }

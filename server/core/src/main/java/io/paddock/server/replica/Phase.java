@@ -1,0 +1,68 @@
+package io.paddock.server.replica;
+
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.history.InvariantViolation;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Where a server is on its way from one leader to the next. {@link #successors} is the table of legal transitions. */
+enum Phase {
+    /** The server has started, or has left a role or an election. It has not checked yet what it must wait for. */
+    UNATTACHED,
+    /** An observer without a log has become a voter. It applies its commits and starts a snapshot before it votes (hazard H15). */
+    RESUMING_LOG,
+    /** The server has failed to lead or to follow, and lets the others elect first (hazard H31). */
+    BACKING_OFF,
+    /** The disk finishes its work, so that a vote claims only what a crash would leave (hazards H8 and H9). */
+    AWAITING_DISK,
+    /** The election runs. It ends at once if a leader was appointed. */
+    ELECTING,
+    /** The server has won, and brings a quorum to its epoch and history. */
+    ESTABLISHING,
+    /** The server serves as the leader. A standalone server needs no election for that. */
+    LEADING,
+    /** Another server has won. This server gets its epoch in one role, and its history in the next. */
+    JOINING,
+    /** The server serves as a follower or an observer. */
+    FOLLOWING;
+
+    Set<Phase> successors() {
+        return switch (this) {
+            case UNATTACHED -> EnumSet.of(UNATTACHED, RESUMING_LOG, BACKING_OFF, AWAITING_DISK, ELECTING, LEADING);
+            case RESUMING_LOG -> EnumSet.of(UNATTACHED, BACKING_OFF, AWAITING_DISK, ELECTING);
+            case BACKING_OFF -> EnumSet.of(UNATTACHED, RESUMING_LOG, AWAITING_DISK, ELECTING);
+            case AWAITING_DISK -> EnumSet.of(UNATTACHED, RESUMING_LOG, BACKING_OFF, ELECTING);
+            case ELECTING -> EnumSet.of(UNATTACHED, ESTABLISHING, JOINING);
+            case ESTABLISHING -> EnumSet.of(UNATTACHED, LEADING);
+            case JOINING -> EnumSet.of(UNATTACHED, JOINING, FOLLOWING);
+            case LEADING, FOLLOWING -> EnumSet.of(UNATTACHED);
+        };
+    }
+
+    /** Returns the next phase, or throws an {@link InvariantViolation} if the table does not allow it. */
+    Phase transitionTo(Phase next) {
+        if (!successors().contains(next)) {
+            throw new InvariantViolation("illegal change of phase", this + " to " + next);
+        }
+        return next;
+    }
+
+    boolean isBeforeElection() {
+        return this == UNATTACHED || this == RESUMING_LOG || this == BACKING_OFF || this == AWAITING_DISK;
+    }
+
+    /** Returns the phase in which a role begins. Only {@link Looking} has further phases. */
+    static Phase firstOf(EnsembleRole role) {
+        if (role instanceof Looking) {
+            return UNATTACHED;
+        } else if (role instanceof Establishing) {
+            return ESTABLISHING;
+        } else if (role instanceof Leading) {
+            return LEADING;
+        }
+        return role.serves() ? FOLLOWING : JOINING;
+    }
+}

@@ -1,0 +1,328 @@
+package io.paddock.server.replica;
+
+import io.paddock.server.election.Candidacy;
+import io.paddock.server.election.ElectionEffects;
+import io.paddock.server.election.ElectionOutcome;
+import io.paddock.server.election.FastElection;
+import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.failover.ElectionBackoff;
+import io.paddock.server.replica.failover.FailoverPolicy;
+import io.paddock.server.zab.Discovering;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Following;
+import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.MasterSearch;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.Configuration;
+import java.util.Random;
+
+/**
+ * The state machine of leader changes. It holds this server's role and {@link Phase}, and nothing else changes them.
+ *
+ * <p>A role chooses its own successor, which {@link #become} installs. Only {@link Looking} does not: {@link #settle} takes it through the waiting
+ * phases and the election.
+ *
+ * <p>Owned by the replica thread.
+ */
+final class RoleMachine {
+
+    /** Notified of each new role, within the step that brings it. */
+    interface Listener {
+        void transition(EnsembleRole from, EnsembleRole to);
+
+        /** The role continues in the next epoch. */
+        void goesOn(EnsembleRole role);
+    }
+
+    private final Self self;
+    private final History history;
+    private final boolean standalone;
+    private final FastElection election;
+    private final ElectionEffects port;
+    private final PeerWorld world;
+    private final Listener listener;
+    private final StepTime time;
+    private final FailoverPolicy failover;
+    private final ElectionBackoff backoff;
+    private final Candidate candidate;
+    private final WithheldVote withheldVote;
+    private final MasterSearch masters;
+
+    private Phase phase = Phase.UNATTACHED;
+    private EnsembleRole role = new Looking("start", false);
+
+    /** The epoch in which this server last led or followed. */
+    private long servedEpoch;
+
+    /** The revision of the configuration that the election has. */
+    private int revision;
+
+    RoleMachine(
+            Self self,
+            FastElection election,
+            ElectionEffects port,
+            PeerWorld world,
+            Listener listener,
+            FailoverPolicy failover,
+            Random random,
+            StepTime time) {
+        this.self = self;
+        this.history = self.history();
+        this.standalone = world instanceof StandaloneWorld;
+        this.election = election;
+        this.port = port;
+        this.world = world;
+        this.listener = listener;
+        this.time = time;
+        this.failover = failover;
+        this.backoff = new ElectionBackoff(self, election, random, nowMs());
+        this.candidate = new Candidate(self, election);
+        this.withheldVote = new WithheldVote(self, election);
+        this.masters = new MasterSearch(self);
+        this.revision = self.configuration().changeable()
+                ? self.configuration().revision() - 1
+                : self.configuration().revision();
+        election.suspend();
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    EnsembleRole role() {
+        return role;
+    }
+
+    MasterSearch masters() {
+        return masters;
+    }
+
+    /** Call after each event. An election can end as soon as it starts, so each start is followed by another pass. */
+    void settle() {
+        do {
+            switch (phase) {
+                case UNATTACHED, RESUMING_LOG, BACKING_OFF, AWAITING_DISK -> whileWaiting();
+                case ELECTING -> whileElecting();
+                case ESTABLISHING, JOINING -> updateElectionMembers();
+                case LEADING, FOLLOWING -> whileServing();
+            }
+            discloseWithheldVote();
+            dropSupersededData();
+        } while (phase.isBeforeElection() && tryStartElection());
+    }
+
+    // The phases.
+
+    /**
+     * A voter forgets proposed members that are not in its log, because they need not agree to a leader. A server that votes only among the proposed
+     * members remembers them, because the others may need its vote.
+     */
+    private void whileWaiting() {
+        if (history.atRest() && candidate.kind() == Candidacy.Kind.VOTER) {
+            self.configuration().onLogEnds(history.end(), world);
+        }
+        updateElectionMembers();
+    }
+
+    /** Enters the phase of the first thing that this server must wait for, or starts the election if there is none. */
+    private boolean tryStartElection() {
+        if (standalone) {
+            become(Leading.alone(self, nowMs()));
+        } else if (needsLog()) {
+            waitIn(Phase.RESUMING_LOG);
+            if (!history.hasUnapplied()) {
+                history.resumeLog(world);
+            }
+        } else if (backoff.isActive(nowMs())) {
+            waitIn(Phase.BACKING_OFF);
+        } else if (!history.atRest()) {
+            waitIn(Phase.AWAITING_DISK);
+        } else {
+            startElection(((Looking) role).appointed());
+        }
+        return phase == Phase.ELECTING;
+    }
+
+    private boolean needsLog() {
+        return history.skipsLog() && self.voter();
+    }
+
+    private void startElection(long appointed) {
+        enter(Phase.ELECTING);
+        Candidacy candidacy = candidate.candidacy(backoff.wasElectedInVain());
+        if (appointed == Looking.NOBODY) {
+            election.start(candidacy, nowMs(), port);
+        } else {
+            election.appoint(appointed, candidacy);
+        }
+    }
+
+    private void whileElecting() {
+        ElectionOutcome outcome = election.takeOutcome();
+        boolean hasNewMembers = updateElectionMembers();
+        if (outcome instanceof ElectionOutcome.Elected elected) {
+            onElected(elected);
+        } else if (outcome instanceof ElectionOutcome.BeginsAnew anew) {
+            String without = anew.unheard().isEmpty() ? "" : ", and " + anew.unheard() + " do not respond";
+            history.begin(world);
+            lookAgain("starting a new ensemble: no other voter has data either" + without);
+        } else if (hasNewMembers) {
+            enter(Phase.UNATTACHED);
+            election.suspend();
+        }
+    }
+
+    private void onElected(ElectionOutcome.Elected elected) {
+        long epoch = election.vote().peerEpoch();
+        String objection = self.guard().objectionToWinner(epoch);
+        if (needsLog()) {
+            lookAgain("this server becomes a voter and writes a snapshot first");
+        } else if (objection != null) {
+            backOff(objection);
+        } else {
+            candidate.checkForForeignData(elected.leader(), nowMs(), world);
+            if (elected.leader() == self.sid()) {
+                establish(elected.byOracle());
+            } else {
+                Master master = masters.next(elected.leader(), nowMs());
+                become(new Discovering(self, master, epoch, backoff.hasFailedOften(), nowMs(), world));
+            }
+        }
+    }
+
+    private void establish(boolean byOracle) {
+        String objection = self.guard().objectionToLeading(nowMs());
+        if (objection != null) {
+            backOff(objection);
+            return;
+        }
+        Establishing establishing = new Establishing(self, byOracle, candidate, nowMs());
+        become(establishing);
+        become(establishing.begin(nowMs(), world));
+    }
+
+    /** A zxid rollover changes the epoch, and a reconfig changes the members, without a new role. */
+    private void whileServing() {
+        if (epochOf(role) != servedEpoch) {
+            servedEpoch = epochOf(role);
+            election.onEstablished(servedEpoch);
+            listener.goesOn(role); // A leader proposes the writes that have waited for the new epoch.
+        }
+        if (updateElectionMembers()) {
+            self.guard().onServing(world);
+        }
+    }
+
+    // The checks of every phase.
+
+    /** Returns whether the configuration has changed since the last call. */
+    private boolean updateElectionMembers() {
+        Configuration members = self.configuration();
+        if (revision == members.revision()) {
+            return false;
+        }
+        revision = members.revision();
+        election.configure(members.current(), members.lastSeen(), members.quorums());
+        return true;
+    }
+
+    private void discloseWithheldVote() {
+        if (withheldVote.isDue(phase == Phase.ELECTING, nowMs())) {
+            withheldVote.disclose();
+            lookAgain("no quorum has complete data, so this server votes with what is left of its log");
+        }
+    }
+
+    /** A server that serves leaves its role first. A later call forgets the data, once the disk is at rest. */
+    void dropSupersededData() {
+        String objection = self.guard().objectionToOwnData();
+        if (objection == null) {
+            return;
+        }
+        if (role.serves()) {
+            stopServing(objection);
+        } else if (role instanceof Looking && history.atRest() && !history.hasUnapplied()) {
+            history.forget();
+            backOff(objection);
+        }
+    }
+
+    // The transitions.
+
+    /** Ends a serving role, and closes its connections to other servers. */
+    void stopServing(String why) {
+        if (role instanceof Leading leading) {
+            become(leading.stepDown(why, world));
+        } else {
+            world.unlink(((InSync) role).link(), why);
+            lookAgain(why);
+        }
+    }
+
+    /** Starts over without a pause. */
+    void lookAgain(String why) {
+        become(new Looking(why, false));
+    }
+
+    /** Starts over, and counts a failure for {@link ElectionBackoff}. */
+    private void backOff(String why) {
+        become(new Looking(why, true));
+    }
+
+    void become(EnsembleRole next) {
+        if (next == role) {
+            return;
+        }
+        enter(Phase.firstOf(next));
+        EnsembleRole last = role;
+        role = next;
+        if (last instanceof Following following) {
+            following.observers().close(world);
+        }
+        backoff.onTransition(last, next, nowMs());
+        failover.onTransition(last, next, nowMs());
+        if (next instanceof Looking looking) {
+            election.suspend();
+            if (looking.silent() != Looking.NOBODY) {
+                election.onReachable(looking.silent(), false, nowMs(), port); // Its vote is not waited for.
+            }
+            if (!looking.failed()) {
+                masters.beginAnew();
+            }
+        } else if (next.serves()) {
+            self.guard().onServing(world);
+            servedEpoch = epochOf(next);
+            election.onEstablished(servedEpoch);
+            if (next instanceof Following) {
+                election.onFollowing();
+            }
+        }
+        listener.transition(last, next);
+    }
+
+    private void waitIn(Phase waiting) {
+        if (phase != waiting) {
+            enter(waiting);
+        }
+    }
+
+    private void enter(Phase next) {
+        phase = phase.transitionTo(next);
+    }
+
+    private long nowMs() {
+        return time.memberMs();
+    }
+
+    static long epochOf(EnsembleRole serving) {
+        if (serving instanceof Leading leading) {
+            return leading.epoch();
+        }
+        return ((InSync) serving).epoch();
+    }
+}

@@ -1,0 +1,304 @@
+package io.paddock.server.replica.recovery;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.election.ElectionEffects;
+import io.paddock.server.election.FastElection;
+import io.paddock.server.election.Notification;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.replica.context.RecoveryMark;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.HistoryGuard;
+import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.JoinedRecovery;
+import io.paddock.server.zab.history.RecoveryId;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Followership;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecordedVoters;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+
+/**
+ * Applies the rules of this package to one server. Besides being its {@link HistoryGuard}, it sees each new tree, notification and inbound connection
+ * first. Every server has one, because a server that was never recovered may hear of a recovery at any time.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class DisasterRecovery implements HistoryGuard {
+
+    private static final String REFUSED = "another server has served since paddock recover ran";
+
+    /**
+     * A notification that has passed the fence.
+     *
+     * @param notification as the election is to see it
+     * @param origin the recovery of the sender's data
+     * @param isOffer its sender offers the snapshot that this server needs
+     */
+    public record Screened(Notification notification, RecoveryId origin, boolean isOffer) {}
+
+    private final Self self;
+    private final History history;
+    private final FastElection election;
+    private final RecoveryState state;
+    private final VoterGuard voters;
+    private final RecoveryFence fence;
+    private final OtherHistories otherHistories = new OtherHistories();
+    private long nextCallMs = Long.MIN_VALUE;
+
+    /** Connections whose first packet will tell whether they are for the role, or for the recovered snapshot. */
+    private final Set<Long> heldLinks = new TreeSet<>();
+
+    public DisasterRecovery(Self unguarded, FastElection election, LongSupplier newestAppliedMs) {
+        this.self = unguarded.with(this);
+        this.history = self.history();
+        this.election = election;
+        this.state = new RecoveryState(history);
+        this.voters = new VoterGuard(history, self.configuration(), state);
+        this.fence = new RecoveryFence(self, state, voters::cutoff, newestAppliedMs);
+        election.trustLists(voters::isRecorded);
+        election.requireFollowers(this::mayEstablish);
+    }
+
+    // The disk and the tree.
+
+    /** Takes the records from the data directory. Call it before the replica's first step. */
+    public void load(RecordedVoters recorded, JoinedRecovery joined) {
+        voters.load(recorded);
+        state.load(joined);
+    }
+
+    public void onNewTree(Tree tree) {
+        state.onNewTree(RecoveryMark.recovery(tree));
+    }
+
+    /** Marks an operator's snapshot from before the last recovery as that recovery's successor. */
+    public void prepareRestore(Tree given, long epoch, long wallMs) {
+        if (RecoveryMark.recoveredEpoch(given) < state.recoveredEpoch()) {
+            RecoveryMark.markRecovered(given, state.id().next(history.currentEpoch(), epoch, wallMs));
+        }
+    }
+
+    // Reports for operators.
+
+    public RecoveryState state() {
+        return state;
+    }
+
+    public HistoryReport historyReport() {
+        long highest = Math.max(history.acceptedEpoch(), state.recoveredEpoch());
+        return new HistoryReport(
+                new HistoryEnd(history.currentEpoch(), history.storedEnd()),
+                highest,
+                state.recoveredEpoch(),
+                state.isSuperseded() ? 0 : state.id().stamp(),
+                state.isSuperseded() ? null : voters.cutoff());
+    }
+
+    /** Returns the members that were lately heard on the other side of a recovery. */
+    public List<OtherHistories.Server> otherHistories(long nowMs) {
+        return otherHistories.servers(nowMs);
+    }
+
+    /** Returns a recorded list whose other voters this server needs in order to lead, or null. */
+    public Ensemble awaitedVoters() {
+        return voters.listThatDecidesWithout(sid -> sid == self.sid());
+    }
+
+    // The election port.
+
+    public void onTick(EnsembleRole role, long nowMs, ElectionEffects port) {
+        if (role instanceof Leading && state.id().exists() && nowMs >= nextCallMs) {
+            nextCallMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
+            callAbsentMembers(role, port);
+        }
+    }
+
+    private void callAbsentMembers(EnsembleRole role, ElectionEffects port) {
+        List<Long> present = role.followership().learners().stream()
+                .map(Followership.Standing::sid)
+                .toList();
+        for (Peer member : self.configuration().current().peers()) {
+            if (member.sid() != self.sid() && !present.contains(member.sid())) {
+                port.notify(member.sid(), election.report());
+            }
+        }
+    }
+
+    public Notification toSend(long to, Notification notification, long nowMs) {
+        return fence.toSend(to, notification, nowMs);
+    }
+
+    /** Learns the sender's recovery, and responds if the election will not. */
+    public Screened screen(long from, Notification sent, EnsembleRole role, long nowMs, ElectionEffects port) {
+        RecoveryFence.Received received = fence.receive(from, sent, role, nowMs);
+        if (self.configuration().current().peer(from) != null) {
+            otherHistories.onHeard(from, received.other(), nowMs);
+        }
+        if (received.needsResponse() && role.serves()) {
+            port.notify(from, election.report());
+        } else if (received.needsResponse() && fence.refuses(from)) {
+            port.notify(from, fence.abstention());
+        }
+        return new Screened(received.notification(), received.recovery(), received.isOffer());
+    }
+
+    /** Returns the next role. A survivor that is not established yet resigns when it hears a refusal. */
+    public EnsembleRole resignIfRefused(EnsembleRole role, long nowMs, EnsembleEffects effects) {
+        return role instanceof Establishing elected && fence.offersSnapshot() && fence.isRefused(nowMs)
+                ? elected.resign(REFUSED, effects)
+                : role;
+    }
+
+    public boolean acceptsOffer(Screened heard) {
+        return heard.isOffer() && history.blank() && fence.isVoterOfSameList(heard.notification());
+    }
+
+    /**
+     * Returns whether this server may adopt the sender's member list now. A recovery's list outlasts a restart, so the
+     * loss of this server's vote must be on disk first. The sender repeats its notification.
+     */
+    public boolean prepareForList(Screened heard, Consumer<String> lookAgain, EnsembleEffects effects) {
+        RecoveryId recovery = heard.origin();
+        boolean isNewServer = history.acceptedEpoch() == 0 && !state.isSuperseded();
+        if (recovery.epoch() <= history.acceptedEpoch() || isNewServer) {
+            return true;
+        } else if (!history.atRest() || recovery.epoch() < state.recoveredEpoch()) {
+            return false;
+        } else if (state.joined().recovery().isSame(recovery)) {
+            return true;
+        }
+        state.join(recovery, effects);
+        lookAgain.accept("joining the recovery in epoch " + recovery.epoch());
+        return false;
+    }
+
+    // The quorum port.
+
+    public boolean offersSnapshot() {
+        return fence.offersSnapshot();
+    }
+
+    /** Returns true if the role must not see this inbound connection before its first packet. */
+    public boolean tryHold(long link) {
+        if (!fence.offersSnapshot()) {
+            return false;
+        }
+        heldLinks.add(link);
+        return true;
+    }
+
+    /** Returns true if the connection was held, and is for the role. A held connection that asks for the snapshot gets it instead. */
+    public boolean tryRelease(long link, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
+        return !heldLinks.isEmpty() && heldLinks.remove(link) && !fence.trySendSnapshot(link, packet, nowMs, effects);
+    }
+
+    public void onUnlinked(long link) {
+        heldLinks.remove(link);
+    }
+
+    // Which history continues.
+
+    @Override
+    public boolean isSuperseded() {
+        return state.isSuperseded();
+    }
+
+    @Override
+    public int fingerprint() {
+        return state.id().fingerprint();
+    }
+
+    @Override
+    public String objectionToOwnData() {
+        if (!isSuperseded() || (history.blank() && !history.fresh())) {
+            return null;
+        }
+        return "the ensemble was recovered in epoch " + state.recoveredEpoch()
+                + ", so this server needs its data. If the member lists differ, run paddock recover --join here";
+    }
+
+    /** An observer takes any vote. Its first packet would tell that leader the recovered epoch (hazard H52). */
+    @Override
+    public String objectionToWinner(long epoch) {
+        return !isSuperseded() && fence.isOld(epoch)
+                ? "the elected server has a history from before the recovery"
+                : null;
+    }
+
+    @Override
+    public String objectionToLeading(long nowMs) {
+        if (fence.awaitsSurvivor()) {
+            return "the server on which paddock recover finished must lead first. Start it, or repeat the recovery";
+        }
+        return fence.isRefused(nowMs) ? REFUSED : null;
+    }
+
+    @Override
+    public String objectionToJoining() {
+        return isSuperseded() && !history.blank() ? "the ensemble was recovered without this server" : null;
+    }
+
+    /** The election hides the servers of another recovery, but an observer master is dialled without an election. */
+    @Override
+    public String objectionToMaster(String master, QuorumPacket leaderInfo) {
+        if (Zxid.epoch(leaderInfo.zxid()) < state.recoveredEpoch()) {
+            return master + " has a history from before the recovery";
+        }
+        int theirs = LeaderInfo.read(leaderInfo.data()).recovery();
+        if (state.id().exists() && theirs != 0 && theirs != fingerprint() && !isSuperseded()) {
+            return master
+                    + " has the data of another recovery. To take that data, stop this server and run paddock recover --join";
+        }
+        return null;
+    }
+
+    @Override
+    public String objectionToLearner(LearnerInfo learner, long acceptedEpoch) {
+        if (acceptedEpoch > 0 && acceptedEpoch < state.recoveredEpoch() && learner.applied() != -1) {
+            return "server " + learner.sid() + " has data from before the recovery in epoch " + state.recoveredEpoch()
+                    + ". If it runs ZooKeeper or an earlier release, upgrade it or empty its data directory";
+        }
+        return null;
+    }
+
+    // Which voters a new leader needs.
+
+    @Override
+    public boolean mayEstablish(LongPredicate servers) {
+        return voters.listThatDecidesWithout(servers) == null;
+    }
+
+    @Override
+    public void onLeading(EnsembleEffects effects) {
+        voters.onLeading(effects);
+    }
+
+    @Override
+    public byte[] announcement(byte[] members) {
+        return voters.announcement(members);
+    }
+
+    @Override
+    public void onAnnounced(byte[] data, EnsembleEffects effects) {
+        voters.onAnnounced(data, effects);
+    }
+
+    @Override
+    public void onServing(EnsembleEffects effects) {
+        voters.onServing(effects);
+    }
+}

@@ -1,0 +1,82 @@
+package io.paddock.server.zab.history;
+
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.function.LongPredicate;
+
+/**
+ * All that the roles and the phases see of disaster recovery, after which two histories of one ensemble may exist.
+ *
+ * <p>The defaults do nothing. They are also the behaviour in an ensemble that was never recovered, so a reader of ordinary leader changes can skip
+ * every call. An objection is a reason for the log, or null if there is none.
+ *
+ * <p>Used by the replica thread.
+ */
+public interface HistoryGuard {
+
+    HistoryGuard NONE = new HistoryGuard() {};
+
+    // Which history continues (hazards H52 and H55).
+
+    /** Whether another history has replaced the one on this server's disk. */
+    default boolean isSuperseded() {
+        return false;
+    }
+
+    /** Identifies this server's history in LEADERINFO. */
+    default int fingerprint() {
+        return 0;
+    }
+
+    /** Returns why this server must stop serving, and continue as a server without data. */
+    default String objectionToOwnData() {
+        return null;
+    }
+
+    /** Returns why this server must ignore an election whose winner has that epoch. */
+    default String objectionToWinner(long epoch) {
+        return null;
+    }
+
+    /** Returns why this server must not lead, although it was elected. */
+    default String objectionToLeading(long nowMs) {
+        return null;
+    }
+
+    /** Returns why this server must not synchronize with any master. */
+    default String objectionToJoining() {
+        return null;
+    }
+
+    /** Returns why this server must not synchronize with the master that has sent this LEADERINFO. */
+    default String objectionToMaster(String master, QuorumPacket leaderInfo) {
+        return null;
+    }
+
+    /** Returns why this server must reject that learner. */
+    default String objectionToLearner(LearnerInfo learner, long acceptedEpoch) {
+        return null;
+    }
+
+    // Which voters a new leader needs besides its quorum (hazard H54).
+
+    /** Whether these servers may establish a leader, provided that they are a quorum. */
+    default boolean mayEstablish(LongPredicate servers) {
+        return true;
+    }
+
+    /** This server is about to begin an epoch as its leader. */
+    default void onLeading(EnsembleEffects effects) {}
+
+    /** Returns the data of NEWLEADER, which starts with that member list. */
+    default byte[] announcement(byte[] members) {
+        return members;
+    }
+
+    /** Takes the data of NEWLEADER, which may be null. */
+    default void onAnnounced(byte[] data, EnsembleEffects effects) {}
+
+    /** This server has an established leader, or its members have changed under one. */
+    default void onServing(EnsembleEffects effects) {}
+}
