@@ -125,7 +125,7 @@ STEPS = [
     Step("shellcheck", ".ci/shellcheck", EVERYTHING, occasions=OCCASIONS, programs=(("shellcheck", "shellcheck"),), jdk=None),
     Step(
         "model",
-        "src-test/model/check",
+        "src-test/model/check && src-test/model/check-sessions",
         ("src-test/model/",),
         occasions=OCCASIONS,
         programs=(("spin", "spin"), ("gcc", "gcc")),
