@@ -4,6 +4,7 @@ import static io.paddock.server.journal.Durations.text;
 
 import io.paddock.server.journal.ServerEvent.Started;
 import io.paddock.server.journal.SessionEvent.Disconnected;
+import io.paddock.server.journal.SessionEvent.Expired;
 import io.paddock.server.journal.SessionEvent.OfConnection;
 import io.paddock.server.journal.SessionEvent.Refused;
 import io.paddock.server.journal.SessionEvent.SilenceEnded;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  *       <em>window</em>.
  *   <li>A client pings at least every 1/3 of its timeout. So a silence above 2/3 is abnormal, and a server that fails for less than 1/3 cannot cause
  *       an expiry.
- *   <li>An election restarts all timeouts, and a pause of the leader extends them. So only the client's own server can cause an expiry.
+ *   <li>Time without a working leader does not count against a session. So only the client's own server can cause an expiry.
  * </ol>
  *
  * Immutable.
@@ -168,7 +169,19 @@ final class ExpiryAnalysis {
     }
 
     private boolean serverFailed() {
-        return last.server().lostMs(window, Trouble.values()) >= timeoutMs / 3;
+        return last.server().lostMs(window, Trouble.values()) - leaderlessMs() >= timeoutMs / 3;
+    }
+
+    /** How long all servers were in trouble at once. Without the leader's journal, the others may only have been cut off. */
+    private long leaderlessMs() {
+        if (journals.events(Expired.class).findAny().isEmpty()) {
+            return 0;
+        }
+        List<Span> served = journals.servers().stream()
+                .filter(server -> server.excerpt().live().enabled())
+                .flatMap(server -> server.untroubled(window).stream())
+                .toList();
+        return window.lengthMs() - window.coveredMs(served);
     }
 
     /** The longest time in which the connection was open and the server would have read a packet. It must reach into the window. */

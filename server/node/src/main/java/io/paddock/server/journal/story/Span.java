@@ -1,5 +1,6 @@
 package io.paddock.server.journal.story;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -24,18 +25,21 @@ record Span(long fromMs, long toMs) {
 
     /** How much of this span the others cover. They may overlap. */
     long coveredMs(List<Span> others) {
-        long covered = 0;
+        return lengthMs() - without(others).stream().mapToLong(Span::lengthMs).sum();
+    }
+
+    /** Returns the parts of this span that the others do not cover. Some may have no length. */
+    List<Span> without(List<Span> others) {
+        List<Span> parts = new ArrayList<>();
         long reachedMs = fromMs;
         for (Span other : others.stream()
-                .filter(this::touches)
+                .filter(span -> touches(span) && span.lengthMs() > 0)
                 .sorted(Comparator.comparingLong(Span::fromMs))
                 .toList()) {
-            long endMs = Math.min(other.toMs, toMs);
-            if (endMs > Math.max(reachedMs, other.fromMs)) {
-                covered += endMs - Math.max(reachedMs, other.fromMs);
-                reachedMs = endMs;
-            }
+            parts.add(new Span(reachedMs, other.fromMs));
+            reachedMs = Math.max(reachedMs, other.toMs);
         }
-        return covered;
+        parts.add(new Span(reachedMs, toMs));
+        return parts;
     }
 }

@@ -109,6 +109,11 @@ final class Timeline {
                 .toList());
     }
 
+    /** Returns the parts of the span in which the server had no trouble. */
+    List<Span> untroubled(Span during) {
+        return during.without(outages.stream().map(Outage::span).toList());
+    }
+
     long processPausedMs(Span during) {
         return during.coveredMs(processPauses);
     }

@@ -116,6 +116,20 @@ class StoryTest {
     }
 
     @Test
+    void anElectionOfAllServersIsNotBlamed() {
+        LeaderLost lost = new LeaderLost(105_000, "timeout");
+        Story story = story(
+                server(1, lost, new Serving(120_000, "leader"), EXPIRED, ENDED),
+                server(
+                        2,
+                        OPENED,
+                        disconnected(76_000, CLIENT_DISCONNECTED, 75_000),
+                        lost,
+                        new Serving(120_000, "follower")));
+        assertThat(story.verdict().cause()).isEqualTo(Cause.CLIENT_GONE);
+    }
+
+    @Test
     void aPausedServerIsBlamedAndItsThreadsAreNotListed() {
         Story story = story(
                 LEADER,
