@@ -209,13 +209,14 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aLeaderThatIsCutOffEndsOnePortionOfTheSessionsThatItCannotHear() {
+    void aLeaderThatIsCutOffDuringAMassExpiryEndsOnlyOnePortion() {
         begin(new Stage(3));
         List<Probe> silent =
                 Stream.generate(() -> Probe.at(leader, 400)).limit(1_000).toList();
         stage.await("all sessions are open", () -> silent.stream().allMatch(Probe::isOpen));
-        stage.isolate(leader.sid());
         long before = leader.logged().zxid;
+        stage.await("the expiry begins", () -> leader.logged().zxid > before);
+        stage.isolate(leader.sid());
         stage.await("the leader resigns", () -> !leader.serves());
         assertThat(leader.logged().zxid - before).isEqualTo(256);
     }

@@ -73,8 +73,12 @@ final class Probe implements ClientConnection {
 
     /** Comes with a session that was opened elsewhere. */
     static Probe resume(Probe other, SimPeer peer) {
+        return resume(other, peer, 30_000);
+    }
+
+    static Probe resume(Probe other, SimPeer peer, int timeoutMs) {
         Probe probe = new Probe(peer);
-        peer.deliver(() -> peer.replica().clients().onResumeSession(probe, other.sessionId(), 30_000));
+        peer.deliver(() -> peer.replica().clients().onResumeSession(probe, other.sessionId(), timeoutMs));
         return probe;
     }
 

@@ -37,6 +37,7 @@ final class Scenarios {
             LeaderChangeScenarioTest.class,
             HoldDeadlineScenarioTest.class,
             SessionTrustScenarioTest.class,
+            SessionClockScenarioTest.class,
             DiskStallScenarioTest.class,
             FencingScenarioTest.class,
             SlowReconnectScenarioTest.class,

@@ -85,8 +85,8 @@ final class ServerSpace {
     QuorumPacket filter(QuorumPacket packet) {
         if (olderRelease && packet.type() == PacketType.LOG_PART_END && peer.replicaRole() instanceof Synchronizing) {
             throw new Broken("Q8", peer + " runs an older release, and is sent a part of the log");
-        } else if (olderRelease && packet.type() == PacketType.CAPACITY) {
-            throw new Broken("Q8", peer + " runs an older release, and its connection carries CAPACITY");
+        } else if (olderRelease && (packet.type() == PacketType.CAPACITY || packet.type() == PacketType.SESSION_AGES)) {
+            throw new Broken("Q8", peer + " runs an older release, and its connection carries " + packet.type());
         } else if (!olderRelease
                 || (packet.type() != PacketType.FOLLOWER_INFO && packet.type() != PacketType.OBSERVER_INFO)) {
             return packet;

@@ -408,16 +408,16 @@ class SessionScenarioTest {
         }
     }
 
-    /** H40 (e, f): the next leader gives every session its whole time, and ends those that nobody comes back for. */
+    /** H40 (e, f): the next leader gives an idle client its whole timeout, and ends those that nobody comes back for. */
     @Test
-    void aNewLeaderGivesEverySessionItsTime() {
+    void aNewLeaderGivesAnIdleClientItsWholeTimeout() {
         Stage stage = new Stage(3);
         stage.boot(1, 2, 3);
         SimPeer leader = stage.leaderOf(1, 2, 3);
         Probe probe = Probe.at(stage.peer(1), 1_500);
         stage.await("a session", probe::isOpen);
         stage.done(probe.createEphemeral("/mine"));
-        stage.pass(1_000);
+        stage.pass(500);
         leader.kill("test");
         SimPeer next = stage.leaderOf(1, 2);
         stage.pass(1_400);

@@ -42,6 +42,7 @@ import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Restoring;
+import io.paddock.server.zab.ages.SessionAges;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecentTxns;
@@ -106,6 +107,9 @@ final class SimProcess implements PeerWorld {
 
     /** When it began to lead, in its own time. */
     private long leadsSinceMs;
+    /** The sessions that existed when this leadership began. */
+    private Set<Long> inherited = Set.of();
+
     /** Up to here it may commit by itself, if the witness finds it on the disks. */
     private long leaderAcked;
 
@@ -314,6 +318,9 @@ final class SimProcess implements PeerWorld {
             peer.crash();
             return;
         }
+        if (replica.role() instanceof Leading leading) {
+            world.workload().confirmed().afterStep(leading);
+        }
         space = driver.nextTickMs() == tickMs ? space : replica.space();
         if (peer.isUp() && storage.policy() != null) {
             storage.policy().afterStep(replica);
@@ -403,7 +410,7 @@ final class SimProcess implements PeerWorld {
         }
         replica.onPacket(link, packet);
         if (packet.type() == PacketType.PING && leads() && !closed.contains(link)) {
-            Touch.readAll(packet.data()).forEach(touch -> touchedMs.put(touch.sessionId(), clock.localMs()));
+            Touch.readAll(packet.data()).forEach(touch -> onTouched(touch.sessionId(), clock.localMs()));
         }
     }
 
@@ -427,6 +434,10 @@ final class SimProcess implements PeerWorld {
         restoresSnapshot = false;
     }
 
+    SessionAges ages() {
+        return history.ages();
+    }
+
     /** A client says that it lives. */
     void touch(long sessionId) {
         replica.clients().onTouched(sessionId, clock.localMs());
@@ -434,9 +445,14 @@ final class SimProcess implements PeerWorld {
     }
 
     private void onTouched(long sessionId, long heardMs) {
-        if (leads()) {
+        if (replica.role() instanceof Leading leading) {
             touchedMs.merge(sessionId, heardMs, Math::max);
+            world.workload().confirmed().onHeard(leading, sessionId, worldMsOf(heardMs), clock.localMs());
         }
+    }
+
+    private long worldMsOf(long localMs) {
+        return world.agenda().nowMs() - (long) ((clock.localMs() - localMs) / clock.rate());
     }
 
     /** A bit of its memory turns over: from now on its tree is not that of the others. */
@@ -697,12 +713,16 @@ final class SimProcess implements PeerWorld {
     private void expires(long sessionId) {
         long decidedMs = held == null ? clock.localMs() : held.localMs();
         Map<Long, Long> knownMs = held == null ? touchedMs : held.touchedMs();
-        long heardMs = knownMs.getOrDefault(sessionId, leadsSinceMs); // A new leader gives each its full time.
-        long nowMs = world.agenda().nowMs();
-        long silentMs = (long) ((clock.localMs() - heardMs) / clock.rate());
-        world.workload().expires(sessionId, nowMs, nowMs - silentMs);
+        long heardMs = knownMs.getOrDefault(sessionId, leadsSinceMs);
         Integer timeoutMs = replica.tree().sessions().get(sessionId);
-        if (timeoutMs != null && decidedMs - heardMs < timeoutMs) {
+        boolean withinTimeout = timeoutMs != null && decidedMs - heardMs < timeoutMs;
+        boolean continuesCount = withinTimeout && !knownMs.containsKey(sessionId) && inherited.contains(sessionId);
+        ConfirmedActivity confirmed = world.workload().confirmed();
+        long silentSinceMs = continuesCount ? confirmed.lastMs(sessionId, servedEpoch()) : worldMsOf(heardMs);
+        world.workload().expires(sessionId, world.agenda().nowMs(), silentSinceMs);
+        if (continuesCount) {
+            confirmed.requireSilence(peer, sessionId, servedEpoch(), timeoutMs);
+        } else if (withinTimeout) {
             throw new Broken(
                     "S12",
                     peer + " expires a session that it heard " + (decidedMs - heardMs) + " ms ago, with a timeout of "
@@ -750,6 +770,7 @@ final class SimProcess implements PeerWorld {
         roleSinceMs = world.agenda().nowMs();
         firstEpoch = to instanceof Leading leading ? leading.epoch() : 0;
         touchedMs.clear();
+        inherited = to instanceof Leading ? Set.copyOf(replica.tree().sessions().keySet()) : Set.of();
         held = null;
         leadsSinceMs = clock.localMs();
         if (to instanceof Establishing && !(from instanceof Establishing) && luck.chance(peer.eagerSnapshot())) {

@@ -29,6 +29,7 @@ final class Workload {
     private final List<SimClient> clients = new ArrayList<>();
     private final TreeMap<Long, SimPeer> peers;
     private final History history = new History();
+    private final ConfirmedActivity confirmed = new ConfirmedActivity();
     /** The highest number of a write that any client was told to be done: whatever begins later sees it. */
     private long highestAnswered;
 
@@ -171,6 +172,10 @@ final class Workload {
     void answered(long zxid) {
         highestAnswered = Math.max(highestAnswered, zxid);
         answers++;
+    }
+
+    ConfirmedActivity confirmed() {
+        return confirmed;
     }
 
     /** A leader decides it. */

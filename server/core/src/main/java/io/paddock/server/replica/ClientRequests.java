@@ -19,6 +19,7 @@ import io.paddock.server.replica.requests.PendingRequests;
 import io.paddock.server.replica.requests.Serving;
 import io.paddock.server.replica.requests.ServingAsLearner;
 import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.sessions.SessionClock;
 import io.paddock.server.replica.sessions.SessionIds;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.Applied;
@@ -98,10 +99,15 @@ public final class ClientRequests {
         this.time = time;
         this.random = random;
         this.stream = state.stream();
-        this.locals = new LocalSessions(options, stream, listener, time);
+        this.locals = new LocalSessions(options, stream, listener, newSessionClock());
         this.attachments = new Attachments(stream, time);
         this.requests = new PendingRequests(attachments, locals, stream);
         this.hold = new ConnectionHold(self.options(), attachments, requests, time, world::holdEnded);
+    }
+
+    private SessionClock newSessionClock() {
+        long tickIntervalMs = ReplicaDriver.tickIntervalMs(options.tickMs(), !standalone);
+        return new SessionClock(time, Math.max(self.options().heartbeatGapMs(), 2 * tickIntervalMs));
     }
 
     // Requests.
@@ -283,7 +289,18 @@ public final class ClientRequests {
         if (role instanceof Leading leading) {
             long timeMs = Math.max(state.lastTxnTimeMs(), time.wallMs());
             sequencer = new Sequencer(
-                    tree, acls, prepareOptions, options, leading, standalone, world, time, locals, listener, timeMs);
+                    tree,
+                    acls,
+                    prepareOptions,
+                    options,
+                    leading,
+                    standalone,
+                    world,
+                    time,
+                    newSessionClock(),
+                    locals,
+                    listener,
+                    timeMs);
             serving = new ServingAsLeader(leading, sequencer, attachments, requests, tree.sessions(), world, time);
             leading.tell(serving);
         } else if (role instanceof InSync learner) {

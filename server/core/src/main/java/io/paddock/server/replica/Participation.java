@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 
 /**
  * Delivers the events of the clock, the disk and the other servers to this server's role, its election and its {@link FailoverPolicy}. After each
@@ -56,7 +55,6 @@ public final class Participation {
             PeerWorld world,
             RoleMachine.Listener listener,
             Random random,
-            IntSupplier longestSessionMs,
             StepTime time) {
         this.self = self;
         this.history = self.history();
@@ -64,7 +62,7 @@ public final class Participation {
         this.recovery = recovery;
         this.world = world;
         this.time = time;
-        this.failover = new FailoverPolicy(self, election, new ProbePort(), longestSessionMs, nowMs());
+        this.failover = new FailoverPolicy(self, election, new ProbePort(), nowMs());
         this.machine = new RoleMachine(self, election, this::send, world, listener, failover, random, time);
     }
 

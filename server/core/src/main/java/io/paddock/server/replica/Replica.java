@@ -106,8 +106,8 @@ public final class Replica {
         capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
         history.limitOutstanding(uncommittedBytesMax);
         time.at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
-        this.participation = new Participation(
-                self, election, recovery, world, new Transitions(), beginning.random(), this::longestSessionMs, time);
+        this.participation =
+                new Participation(self, election, recovery, world, new Transitions(), beginning.random(), time);
         this.state = new StateMachine(tree, beginning, new DigestCheck(world::diverged), listener);
         this.clients = new ClientRequests(
                 state, acls, prepareOptions, options, self, standalone, world, listener, time, beginning.random());
@@ -133,10 +133,6 @@ public final class Replica {
         replica.onTick();
         replica.clients.renewSessionIds();
         return replica;
-    }
-
-    private int longestSessionMs() {
-        return tree().sessions().values().stream().max(Integer::compare).orElse(0);
     }
 
     public Participation participation() {
@@ -510,7 +506,7 @@ public final class Replica {
             world.transition(from, to);
             if (to.serves()) {
                 ensembleTree = true;
-                clients.locals().forgive();
+                clients.locals().onServing();
                 state.results().onSynchronized(history.end());
                 clients.serving().begin();
                 hold.onServing(to, clients.serving());

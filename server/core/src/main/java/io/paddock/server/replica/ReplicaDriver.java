@@ -48,7 +48,7 @@ public final class ReplicaDriver {
 
     /**
      * Apply is deferred for at most {@code tickTime} divided by this. Event loops that wait for the tree lock cannot report heartbeats,
-     * and the replica extends session timeouts only if it was paused itself.
+     * and the session clock keeps running meanwhile.
      */
     private static final int DEFERRALS_PER_TICK_TIME = 10;
 

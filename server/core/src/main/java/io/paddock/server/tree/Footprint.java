@@ -15,7 +15,7 @@ public final class Footprint {
     /** The record of a znode that has, or once had, children. */
     public static final int PARENT_BYTES = 32;
 
-    /** A session in the tree, in the leader's expiry table and in a snapshot's copy. */
+    /** A session in the tree, in the leader's expiry table, in the ages and in a snapshot's copy. */
     public static final int SESSION_BYTES = 256;
 
     /** The stat of a znode that was changed. It counts from the start, so that a write of equal length never grows the tree. */

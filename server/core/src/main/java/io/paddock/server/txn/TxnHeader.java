@@ -9,6 +9,9 @@ import java.nio.ByteBuffer;
 /** Header of a transaction: sessionId int64, cxid int32, zxid int64, timeMs int64 (wall clock), type int32. */
 public record TxnHeader(long sessionId, int cxid, long zxid, long timeMs, OpCode type) {
 
+    /** The cxid of the error transaction that a leader logs for a reconnect ({@code SessionMarker}). */
+    public static final int SESSION_MARKER_CXID = Integer.MIN_VALUE;
+
     public static final int BYTES = 32;
 
     /** Reads only the zxid of an encoded transaction. */

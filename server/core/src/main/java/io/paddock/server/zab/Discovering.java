@@ -128,7 +128,8 @@ public final class Discovering implements EnsembleRole, Joining {
                 self.history().recent().endsWithoutDigest(),
                 Math.min(LOG_PART_BYTES_MAX, self.history().lag().roomBytes() / 4),
                 true,
-                true);
+                true,
+                self.options().keepConnections());
         effects.send(
                 link,
                 QuorumPacket.of(

@@ -4,6 +4,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Followership;
+import io.paddock.server.zab.learner.FollowerAges;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
@@ -26,6 +27,7 @@ public final class Following implements InSync {
     private final ArrayDeque<Long> toAck;
 
     private final FollowedLeader leader;
+    private final FollowerAges ages;
     private final ObserverMaster observers;
     private final boolean takesObservers;
 
@@ -49,6 +51,7 @@ public final class Following implements InSync {
         this.configuration = self.configuration();
         this.toAck = toAck;
         this.leader = new FollowedLeader(self, master, link, epoch, info, nowMs);
+        this.ages = new FollowerAges(self, link);
         this.observers = new ObserverMaster(self, leader, nowMs);
         this.takesObservers = self.observers().hasMasters();
         ackDurable(effects);
@@ -136,6 +139,7 @@ public final class Following implements InSync {
                 observers.onNextEpoch(leader.begunEpoch(), effects);
             }
             case PING -> leader.onPing(packet, nowMs, effects);
+            case SESSION_AGES -> ages.onPacket(packet, effects);
             case TRANSFER -> {
                 return leader.onTransfer(packet, effects);
             }

@@ -11,12 +11,14 @@ import io.paddock.server.zab.leader.CatchUpThrottle;
 import io.paddock.server.zab.leader.EnforcedCapacity;
 import io.paddock.server.zab.leader.EpochRollover;
 import io.paddock.server.zab.leader.Followership;
+import io.paddock.server.zab.leader.LeaderAges;
 import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.leader.ProposalQuorums;
 import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.leader.Resignation;
+import io.paddock.server.zab.leader.SessionReports;
 import io.paddock.server.zab.leader.StepDownChecks;
 import io.paddock.server.zab.leader.SyncRounds;
 import io.paddock.server.zab.peer.ClientSide;
@@ -49,6 +51,7 @@ public final class Leading implements EnsembleRole {
     private final EpochRollover rollover;
     private final StepDownChecks checks;
     private final SyncRounds syncs;
+    private final LeaderAges ages;
     private final CatchUpThrottle catchUps;
     private final EnforcedCapacity capacity;
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
@@ -82,6 +85,7 @@ public final class Leading implements EnsembleRole {
         this.history = self.history();
         this.learners = learners;
         this.syncs = new SyncRounds(self, learners);
+        this.ages = new LeaderAges(self, learners);
         this.broadcast = new Broadcast(self, learners, agreement, syncs, lastZxid);
         this.rollover = new EpochRollover(self, learners, broadcast, epoch);
         this.checks = new StepDownChecks(self, learners, agreement, broadcast, nowMs);
@@ -267,6 +271,7 @@ public final class Leading implements EnsembleRole {
                 }
             }
             case REQUEST, REVALIDATE -> clients.onRequested(learner.link(), learners.requestOf(learner, packet));
+            case SESSION_AGES -> nextPingMs = ages.onReport(learner, packet) ? nowMs : nextPingMs;
             case CAPACITY -> learners.capacity().onReport(learner.sid(), CapacityPacket.read(packet));
             default -> {} // Specification, quorum protocol 17: unknown packets are ignored.
         }
@@ -362,6 +367,7 @@ public final class Leading implements EnsembleRole {
         nextPingMs = nowMs + self.options().pingMs();
         ReportConfirmation latest = ReportConfirmation.NONE;
         if (leadership() != null) {
+            ages.beforeHeartbeat(clients, effects);
             latest = new ReportConfirmation(nowMs, clients.expiringSessions());
             confirmation =
                     confirmation.orLater(new ReportConfirmation(learners.quorumFollowedAtMs(nowMs), latest.expiring()));
@@ -455,6 +461,16 @@ public final class Leading implements EnsembleRole {
     /** Returns the last zxid on this server's disk. */
     public long durable() {
         return history.durable();
+    }
+
+    public LeaderAges ages() {
+        return ages;
+    }
+
+    /** Returns for how long this leader has not heard a quorum that serves clients; {@link Long#MAX_VALUE} if none is connected. */
+    public long quorumSilentMs(long nowMs) {
+        long heardMs = learners.quorumHeardAtMs(nowMs);
+        return heardMs == SessionReports.NEVER ? Long.MAX_VALUE : nowMs - heardMs;
     }
 
     public int waitingSyncs() {

@@ -117,6 +117,9 @@ public final class Synchronizing implements EnsembleRole, Joining {
         this.leader = leader;
         this.asVoter = self.voter();
         this.lastHeardMs = nowMs;
+        if (!leader.sessionAges()) {
+            history.ages().forget(); // This server will not learn of the activity that this leader accepts.
+        }
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class ReplicaBench {
     /** Time passes, tick by tick. */
     public void pass(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
-            long step = Math.min(TICK_MS / 4, end - nowMs);
+            long step = Math.min(ReplicaDriver.tickIntervalMs(TICK_MS, false), end - nowMs);
             nowMs += step;
             wallMs += step;
             replica.at(nowMs, wallMs);

@@ -294,12 +294,12 @@ class ReplicaTest {
     }
 
     @Test
-    void aProcessThatStoodStillExpiresNobodyBeforeEverybodyCouldBeHeardAgain() {
+    void aPauseOfTheProcessDoesNotCountAgainstASession() {
         bench.open(connection, 5000);
         bench.pass(1000);
         bench.stall(60_000);
         bench.replica.onTick();
-        bench.pass(4900);
+        bench.pass(3900);
         assertThat(bench.log).hasSize(1);
         bench.pass(1200);
         assertThat(bench.log).hasSize(2);

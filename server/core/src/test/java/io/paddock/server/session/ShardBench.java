@@ -295,7 +295,7 @@ final class ShardBench {
     /** Time passes for the replica; what the shards heard is reported first, as often as it is in a server. */
     void pass(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
-            nowMs += Math.min(250, end - nowMs);
+            nowMs += Math.min(125, end - nowMs);
             shards.forEach(SessionShard::reportHeartbeats);
             deliver();
             replica.at(nowMs, wallMs);

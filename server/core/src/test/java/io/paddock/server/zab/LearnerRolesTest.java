@@ -100,7 +100,7 @@ class LearnerRolesTest {
         Self self = Zab.self(1, 3, history);
         Ensemble members = self.configuration().current();
         FastElection election = new FastElection(1, members, members, "", ElectionOptions.DEFAULTS);
-        FailoverPolicy policy = new FailoverPolicy(self, election, null, () -> 0, 0);
+        FailoverPolicy policy = new FailoverPolicy(self, election, null, 0);
         policy.onTransition(new Looking("start", false), role, 0);
         for (long nowMs : new long[] {1_500, 1_800}) {
             for (long sid = 2; sid <= 3; sid++) {

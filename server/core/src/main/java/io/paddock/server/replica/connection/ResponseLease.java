@@ -6,7 +6,7 @@ package io.paddock.server.replica.connection;
  * passed since the client's last confirmed activity.
  *
  * <p>The replica thread writes, and the connection's event loop reads. The loop compares with its own clock, so a lease also ends while the replica is
- * paused. Times are those of the session clock.
+ * paused. Times are those of {@code StepTime.nowMs}.
  */
 public final class ResponseLease implements ClientConnection {
 

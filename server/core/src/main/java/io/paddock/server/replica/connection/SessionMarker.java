@@ -3,6 +3,7 @@ package io.paddock.server.replica.connection;
 import io.paddock.common.ErrorCode;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
 
 /**
  * The transaction that a leader commits before a session is served on a new connection. It is an error transaction, so it changes no data, and
@@ -15,7 +16,7 @@ import io.paddock.server.txn.Txn;
 public final class SessionMarker {
 
     /** Client libraries use only a few small negative xids. A client that sends this one can only close its own connection. */
-    public static final int CXID = Integer.MIN_VALUE;
+    public static final int CXID = TxnHeader.SESSION_MARKER_CXID;
 
     /** The token of the connection that created its session. */
     public static final long FIRST_TOKEN = 0;

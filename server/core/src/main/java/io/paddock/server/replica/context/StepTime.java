@@ -23,6 +23,11 @@ public final class StepTime {
         return nowMs;
     }
 
+    /** Whether a test advances the time of sessions by hand. Otherwise the two monotonic clocks are the same. */
+    public boolean isManual() {
+        return nowMs != memberMs;
+    }
+
     /** Of the clock on the wall. */
     public long wallMs() {
         return wallMs;

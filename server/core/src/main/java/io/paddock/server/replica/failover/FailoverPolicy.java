@@ -14,7 +14,6 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.LookingVoters;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.Set;
-import java.util.function.IntSupplier;
 
 /**
  * Decides when this server leaves a silent leader before {@code syncLimit} or {@code initLimit}, and when its held clients should try another
@@ -36,9 +35,7 @@ public final class FailoverPolicy {
     private final ZabOptions options;
     private final FastElection election;
     private final VoterProbe probe;
-    private final IntSupplier longestSessionMs;
     private final FsyncTime fsync;
-    private final FalseAlarms falseAlarms = new FalseAlarms();
 
     /** Null unless this server suspects its leader. */
     private LeaderContact suspicion;
@@ -64,13 +61,11 @@ public final class FailoverPolicy {
     /** Whether a quorum has been electing since this server last served. */
     private boolean sawElection;
 
-    public FailoverPolicy(
-            Self self, FastElection election, VoterProbe.Port port, IntSupplier longestSessionMs, long nowMs) {
+    public FailoverPolicy(Self self, FastElection election, VoterProbe.Port port, long nowMs) {
         this.self = self;
         this.options = self.options();
         this.election = election;
         this.probe = new VoterProbe(self, election, port);
-        this.longestSessionMs = longestSessionMs;
         this.fsync = new FsyncTime(nowMs);
     }
 
@@ -109,7 +104,6 @@ public final class FailoverPolicy {
         if (cutOffMs == 0) {
             return null;
         }
-        falseAlarms.onStall(nowMs);
         if (!options.keepConnections() || learner.leadership() == null) {
             return ""; // Without confirmed reports, only leaving closes the connections before their sessions can
             // expire.
@@ -123,7 +117,6 @@ public final class FailoverPolicy {
         if (hasWaited && probe.reachesWorkingVoter(nowMs)) {
             return ", and the ensemble works without this server";
         } else if (nowMs >= failoverAtMs || (isLinkDead && suspicion == LeaderContact.READY_TO_LEAVE)) {
-            falseAlarms.onFailover(leader, nowMs + options.syncLimitMs() - cutOffMs);
             return isLinkDead ? ", but responds on a new connection" : ", and a quorum can elect another leader";
         }
         return null;
@@ -141,11 +134,9 @@ public final class FailoverPolicy {
         } else if (suspicion == null) {
             answeredAfterMs = NEVER;
             probe.begin(nowMs - silentMs);
-            falseAlarms.onSuspicion(longestSessionMs.getAsInt() + options.syncLimitMs(), nowMs);
         }
         // A server votes only when its disk is at rest.
-        boolean isReady =
-                self.voter() && self.history().atRest() && silentMs >= electionMs() && !falseAlarms.isBackingOff(nowMs);
+        boolean isReady = self.voter() && self.history().atRest() && silentMs >= electionMs();
         suspicion = isReady ? LeaderContact.READY_TO_LEAVE : LeaderContact.SILENT;
         probe.ask(nowMs);
     }
@@ -206,7 +197,6 @@ public final class FailoverPolicy {
 
     public void onNotification(EnsembleRole role, long from, Notification said, long nowMs) {
         probe.onNotification(from, said, nowMs);
-        falseAlarms.onHeard(from, nowMs);
         sawElection |= probe.isQuorumElecting(nowMs);
         if (said.state() == PeerState.LOOKING && role instanceof Joining joining) {
             attempt.onLookingHeard(joining, from, said.vote().zxid() != -1, election.absent(), nowMs);

@@ -1,7 +1,7 @@
 /**
  * Decides when a server leaves or avoids a leader before the protocol's own limits, and when it sends its held clients to another server.
  *
- * <p>{@link FailoverPolicy} has the rules. {@link VoterProbe}, {@link FsyncTime} and {@link FalseAlarms} collect the facts for it.
+ * <p>{@link FailoverPolicy} has the rules. {@link VoterProbe} and {@link FsyncTime} collect the facts for it.
  * {@link ElectionBackoff} keeps a server that has failed to lead or to follow out of the next election.
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code election}, {@code zab}, {@code ensemble}. <b>Rules:</b> hazards H17, H24, H31 and H53, and

@@ -144,7 +144,7 @@ final class Reconnects {
 
     /** A quorum must have followed this leader after the client asked (G4). The commit of the connection's own marker shows that too. */
     private boolean isDue(Reconnect reconnect) {
-        boolean confirmed = leading.confirmation().beforeMs() >= reconnect.askedMs;
+        boolean confirmed = leading.confirmation().beforeMs() > reconnect.askedMs;
         return reconnect.markerZxid <= leading.committed()
                 ? confirmed || !reconnect.tookOver
                 : confirmed && reconnect.early;

@@ -10,7 +10,7 @@ import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.sessions.LocalSessions;
-import io.paddock.server.replica.sessions.PauseDetector;
+import io.paddock.server.replica.sessions.SessionClock;
 import io.paddock.server.replica.sessions.SessionTable;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
@@ -23,7 +23,6 @@ import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.EnsembleEffects;
-import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
 import java.util.SortedSet;
@@ -74,7 +73,7 @@ public final class Sequencer {
     /** Of the last transaction. See {@link #txnTimeMs}. */
     private long timeMs;
 
-    private final PauseDetector ticks;
+    private final SessionClock clock;
 
     /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for it. */
     private long portionEnd;
@@ -91,10 +90,6 @@ public final class Sequencer {
     /** The sessions whose expiry is proposed and not applied. */
     private final SortedSet<Long> expiring = new TreeSet<>();
 
-    /** For how long this leader had been cut off at the last tick. The learners' reports cannot arrive then, so no session expires. */
-    private long outageMs;
-
-    private long lastTickMs;
     private long visitsAtPause;
     private long pausedUntilZxid;
 
@@ -108,6 +103,7 @@ public final class Sequencer {
             boolean alone,
             EnsembleEffects effects,
             StepTime time,
+            SessionClock clock,
             LocalSessions locals,
             ReplicaListener listener,
             long timeMs) {
@@ -117,7 +113,7 @@ public final class Sequencer {
         this.effects = effects;
         this.time = time;
         this.timeMs = timeMs;
-        this.ticks = new PauseDetector(options.tickMs(), time.nowMs());
+        this.clock = clock;
         // With local sessions, a late write of a closed session would pass for the write of a local session.
         int removedMarkers = options.newSessions() == SessionScope.GLOBAL ? 0 : REMOVED_MARKERS_MAX;
         this.sessions = new SessionTable(options.tickMs(), removedMarkers);
@@ -132,9 +128,9 @@ public final class Sequencer {
                 listener);
         this.listener = listener;
         this.sweeper = new Sweeper(tree, proposed, options);
-        tree.sessions().forEach((id, timeoutMs) -> sessions.add(id, timeoutMs, null, time.nowMs()));
-        sessions.onPause(0, time.nowMs()); // They have their whole timeout now, so a pause adds only its length.
-        this.lastTickMs = time.memberMs();
+        tree.sessions().forEach((id, timeoutMs) -> sessions.add(id, timeoutMs, null, clock.nowMs()));
+        leading.ages().begin(clock.nowMs());
+        sessions.reportTo(leading.ages()::onActive);
         this.unknownOwners = new TreeSet<>(tree.ephemeralOwners());
         unknownOwners.removeAll(tree.sessions().keySet());
     }
@@ -153,6 +149,11 @@ public final class Sequencer {
 
     public SessionTable sessions() {
         return sessions;
+    }
+
+    /** Returns the clock of the times in {@link #sessions}. */
+    public SessionClock clock() {
+        return clock;
     }
 
     SortedSet<Long> expiringSessions() {
@@ -180,7 +181,7 @@ public final class Sequencer {
         } else if (!prepare.admitsSession(id)) {
             txn = failure(id, 0, ErrorCode.QUOTA_EXCEEDED);
         } else {
-            sessions.add(id, timeoutMs, owner, time.nowMs());
+            sessions.add(id, timeoutMs, owner, clock.nowMs());
             txn = prepare.createSession(id, timeoutMs, leading.nextZxid(), txnTimeMs());
         }
         propose(txn);
@@ -256,24 +257,11 @@ public final class Sequencer {
     }
 
     void onTick() {
-        long nowMs = time.nowMs();
-        long pauseMs = ticks.pauseMs(nowMs);
-        long gapMs = time.memberMs() - lastTickMs;
-        lastTickMs = time.memberMs();
-        if (pauseMs > 0) {
-            // What was said meanwhile still waits in buffers, here and at the learners.
-            sessions.onPause(pauseMs, nowMs);
-        } else if (!alone && gapMs >= ZabOptions.SILENCE_MS) {
-            sessions.onOutageEnded(gapMs, nowMs);
-        }
-        if (outageMs > 0 && !leading.isCutOff()) {
-            sessions.onOutageEnded(outageMs, nowMs);
-        }
-        outageMs = leading.cutOffMs();
+        clock.renew(leading.quorumSilentMs(time.memberMs()));
         if (portionEnd == 0) {
             expirePortion();
         }
-        onSwept(sweeper.onTick(nowMs, time.wallMs(), this::write));
+        onSwept(sweeper.onTick(time.nowMs(), time.wallMs(), this::write));
     }
 
     private void onSwept(boolean leftSome) {
@@ -300,12 +288,11 @@ public final class Sequencer {
                 && leading.hasRoom();
     }
 
-    /** As of the last tick: only a tick knows whether the process has stood still. */
     private void expirePortion() {
         long bytesEnd = proposedBytes + PORTION_BYTES;
         int ended = 0;
-        for (long id : sessions.expired(ticks.lastMs(), PORTION_SESSIONS)) {
-            if (!leading.accepts() || outageMs > 0) {
+        for (long id : sessions.expired(clock.nowMs(), PORTION_SESSIONS)) {
+            if (!leading.accepts() || leading.isCutOff()) {
                 return;
             }
             long zxid = leading.nextZxid();
@@ -321,6 +308,7 @@ public final class Sequencer {
 
     void onClosed(long sessionId) {
         sessions.remove(sessionId);
+        leading.ages().onClosed(sessionId);
         expiring.remove(sessionId);
     }
 

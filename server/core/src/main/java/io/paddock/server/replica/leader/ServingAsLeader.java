@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A leader serves: its own clients, and those of its learners, go through one {@link Sequencer}.
@@ -125,7 +126,7 @@ public final class ServingAsLeader implements Serving {
         long id = resumption.sessionId();
         if (!sequencer
                 .sessions()
-                .resume(id, resumption.timeoutMs(), resumption.attachment().connection(), time.nowMs())) {
+                .resume(id, resumption.timeoutMs(), resumption.attachment().connection(), sessionClockMs())) {
             leading.onSessionRefused(id);
             attachments.refuse(resumption, committedSessions.containsKey(id));
         } else if (usesMarkers()) {
@@ -147,7 +148,20 @@ public final class ServingAsLeader implements Serving {
 
     @Override
     public void touched(long id, long heardMs) {
-        sequencer.sessions().touch(id, heardMs);
+        sequencer.sessions().touch(id, sequencer.clock().fromStepTime(heardMs));
+    }
+
+    @Override
+    public long sessionClockMs() {
+        return sequencer.clock().nowMs();
+    }
+
+    /** Heartbeats travel in real time. So with a manual clock, the inherited ages would differ from one run of a test to the next. */
+    @Override
+    public void inheritAges(LongUnaryOperator lastActiveMs) {
+        if (!time.isManual()) {
+            sequencer.sessions().inherit(lastActiveMs);
+        }
     }
 
     @Override
@@ -209,10 +223,11 @@ public final class ServingAsLeader implements Serving {
 
     @Override
     public void onRequested(long link, QuorumPacket packet) {
-        if (stopping) {
+        if (packet.type() == PacketType.PING) {
+            // A stopping leader still confirms these reports, so its successor must learn of them.
+            Touch.readAll(packet.data()).forEach(touch -> touched(touch.sessionId(), time.nowMs()));
             return;
-        } else if (packet.type() == PacketType.PING) {
-            Touch.readAll(packet.data()).forEach(touch -> sequencer.sessions().touch(touch.sessionId(), time.nowMs()));
+        } else if (stopping) {
             return;
         }
         // Read now: whoever sends what is malformed loses this link, not a later one.
@@ -228,11 +243,15 @@ public final class ServingAsLeader implements Serving {
 
     private Runnable revalidation(long link, QuorumPacket packet) {
         Revalidation.Question question = Revalidation.Question.read(packet.data());
-        sequencer.sessions().touch(question.sessionId(), time.nowMs()); // The rest may be held.
+        touched(question.sessionId(), time.nowMs()); // The rest may be held.
         return () -> {
             boolean valid = sequencer
                     .sessions()
-                    .resume(question.sessionId(), question.timeoutMs(), new SessionOwner.AtLearner(link), time.nowMs());
+                    .resume(
+                            question.sessionId(),
+                            question.timeoutMs(),
+                            new SessionOwner.AtLearner(link),
+                            sessionClockMs());
             if (!valid) {
                 leading.onSessionRefused(question.sessionId());
             }

@@ -24,8 +24,8 @@ import java.util.Set;
 public final class Attachments {
 
     /**
-     * @param activeMs when the client was active, by the session clock
-     * @param reportedMs when the activity was reported to the role, by the server clock
+     * @param activeMs when the client was active, by {@link StepTime#nowMs}
+     * @param reportedMs when the activity was reported to the role, by {@link StepTime#memberMs}
      */
     private record Activity(Attachment attachment, long activeMs, long reportedMs) {}
 

@@ -11,7 +11,6 @@ import io.paddock.server.replica.connection.SessionOpened;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
-import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.AppliedStream;
 import io.paddock.server.space.Capacity;
@@ -34,29 +33,21 @@ public final class LocalSessions {
     /** Each takes a line of the log, and no PING leaves meanwhile. */
     private static final int ENDED_PER_TICK = 1_000;
 
-    /** Two clocks that go alike are rounded each by itself. */
-    private static final long CLOCK_JITTER_MS = 2;
-
     private final SessionTable table;
     private final SessionScope newSessions;
     private final AppliedStream stream;
     private final ReplicaListener listener;
-    private final StepTime time;
-    private final PauseDetector ticks;
+    private final SessionClock clock;
 
     /** Sessions that have left the table, and whose creation as global sessions is still pending. */
     private final Set<Long> upgrading = new HashSet<>();
 
-    /** Of the clock of sessions before that of members, at the last tick. */
-    private long aheadMs;
-
-    public LocalSessions(ReplicaOptions options, AppliedStream stream, ReplicaListener listener, StepTime time) {
+    public LocalSessions(ReplicaOptions options, AppliedStream stream, ReplicaListener listener, SessionClock clock) {
         this.table = new SessionTable(options.tickMs());
         this.newSessions = options.newSessions();
         this.stream = stream;
         this.listener = listener;
-        this.time = time;
-        this.ticks = new PauseDetector(options.tickMs(), time.nowMs());
+        this.clock = clock;
     }
 
     public boolean contains(long id) {
@@ -78,13 +69,13 @@ public final class LocalSessions {
     }
 
     public void open(long id, int timeoutMs, ClientConnection connection) {
-        table.add(id, timeoutMs, connection, time.nowMs());
+        table.add(id, timeoutMs, connection, clock.nowMs());
         stream.opened(new SessionOpened(connection, id, timeoutMs));
     }
 
     /** False if it is none of these. */
     public boolean tryResume(long id, int timeoutMs, ClientConnection connection) {
-        boolean ours = table.resume(id, timeoutMs, connection, time.nowMs());
+        boolean ours = table.resume(id, timeoutMs, connection, clock.nowMs());
         if (ours) {
             stream.opened(new SessionOpened(connection, id, timeoutMs));
         }
@@ -95,7 +86,7 @@ public final class LocalSessions {
         if (!contains(id)) {
             return false;
         }
-        table.touch(id, heardMs);
+        table.touch(id, clock.fromStepTime(heardMs));
         return true;
     }
 
@@ -114,22 +105,16 @@ public final class LocalSessions {
     }
 
     public void onTick() {
-        long formerAheadMs = aheadMs;
-        aheadMs = time.nowMs() - time.memberMs();
-        // A test may set the clock of sessions forward, and ticks only at the leader meanwhile: that is no pause.
-        long pauseMs = ticks.pauseMs(time.nowMs());
-        if (pauseMs > 0 && aheadMs - formerAheadMs <= CLOCK_JITTER_MS) {
-            table.onPause(pauseMs, time.nowMs());
-        }
-        for (long id : table.expired(time.nowMs(), ENDED_PER_TICK)) {
+        clock.renew(0);
+        for (long id : table.expired(clock.nowMs(), ENDED_PER_TICK)) {
             listener.sessionExpired(id, table.timeoutMs(id));
             end(id);
         }
     }
 
-    /** Nobody could be heard for a while: each has its full time again. */
-    public void forgive() {
-        table.forgive(time.nowMs());
+    /** This server has a leader again, so clients can reconnect. */
+    public void onServing() {
+        table.awaitReturns(clock.nowMs());
     }
 
     /** None of them can be gone on with from here on. */

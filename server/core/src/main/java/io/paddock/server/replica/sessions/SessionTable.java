@@ -1,17 +1,19 @@
 package io.paddock.server.replica.sessions;
 
 import io.paddock.server.replica.connection.SessionOwner;
+import io.paddock.server.zab.ages.ActivityTimes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The life of sessions on the peer that may end them (server semantics, section 6.3). Time is cut into buckets of one
  * tick; all sessions of a bucket expire together, so that a session lives between its timeout and its timeout plus one
- * tick after it was last heard. Times are monotonic milliseconds.
+ * tick after it was last heard. Times are those of a {@link SessionClock}.
  *
  * <p>Owned by the replica thread.
  */
@@ -22,19 +24,14 @@ public final class SessionTable {
         private final int loggedTimeoutMs;
         private int timeoutMs;
         private long bucketMs;
-        /** When its timeout began. */
-        private long countsFromMs;
+        /** When it was last heard or added. */
+        private long activeMs;
 
         // The ring of its bucket, in the order of coming; null while it is in none.
         private Session next;
         private Session previous;
 
         private boolean closing;
-
-        /** Whether it has been given its whole timeout for a pause, and has not been heard since. */
-        private boolean excused;
-        /** What outages have added since it was last heard. */
-        private long creditMs;
 
         /** Null until somebody takes it. */
         private SessionOwner owner;
@@ -45,11 +42,6 @@ public final class SessionTable {
             this.id = id;
             this.loggedTimeoutMs = timeoutMs;
             this.timeoutMs = timeoutMs;
-        }
-
-        void onHeard() {
-            excused = false;
-            creditMs = 0;
         }
     }
 
@@ -63,6 +55,8 @@ public final class SessionTable {
 
     private final int removedMarkersMax;
 
+    private ActivityTimes.Visitor listener = (id, activeMs) -> {};
+
     SessionTable(int tickMs) {
         this(tickMs, 0);
     }
@@ -73,11 +67,17 @@ public final class SessionTable {
         this.removedMarkersMax = removedMarkersMax;
     }
 
+    /** Sets the receiver of all later activity. It gets the time from which the next leader should count. */
+    public void reportTo(ActivityTimes.Visitor newListener) {
+        listener = newListener;
+    }
+
     public void add(long id, int timeoutMs, SessionOwner owner, long nowMs) {
         remove(id);
         Session session = new Session(id, timeoutMs);
         session.owner = owner;
         sessions.put(id, session);
+        onActive(session, nowMs);
         move(session, nowMs);
     }
 
@@ -129,7 +129,7 @@ public final class SessionTable {
         Session session = sessions.get(id);
         session.timeoutMs = timeoutMs;
         session.owner = owner;
-        session.onHeard();
+        onActive(session, Math.max(session.activeMs, nowMs));
         move(session, nowMs);
         return true;
     }
@@ -137,17 +137,20 @@ public final class SessionTable {
     /** The session was heard at that time. */
     public void touch(long id, long heardMs) {
         Session session = sessions.get(id);
-        if (session != null && !session.closing) {
-            session.onHeard();
-            extend(session, heardMs);
+        if (session == null) {
+            return;
+        }
+        onActive(session, Math.max(session.activeMs, heardMs));
+        if (!session.closing && bucketOf(heardMs + session.timeoutMs) > session.bucketMs) {
+            move(session, heardMs);
         }
     }
 
-    private void extend(Session session, long fromMs) {
-        session.countsFromMs = Math.max(session.countsFromMs, fromMs);
-        if (bucketOf(fromMs + session.timeoutMs) > session.bucketMs) {
-            move(session, fromMs);
-        }
+    /** The next leader knows only the logged timeout. A client that got a longer one on a reconnect pings less often, so its count starts later. */
+    private void onActive(Session session, long activeMs) {
+        session.activeMs = activeMs;
+        long longerMs = Math.max(0, (long) session.timeoutMs - session.loggedTimeoutMs);
+        listener.accept(session.id, activeMs + longerMs + pingIntervalMs(longerMs));
     }
 
     public void markClosing(long id) {
@@ -191,38 +194,31 @@ public final class SessionTable {
         return ids;
     }
 
-    /**
-     * The process stood still: nobody could be heard meanwhile, so each has its whole timeout again. Who has not been heard since an earlier pause gains
-     * only the length of this one, or pauses that come again and again would keep it for ever.
-     */
-    public void onPause(long pauseMs, long nowMs) {
-        sessions.forEach((id, session) -> {
-            if (!session.closing) {
-                extend(session, session.excused ? session.countsFromMs + pauseMs : nowMs);
-                session.excused = true;
-            }
-        });
-    }
-
-    /**
-     * The leader hears its quorum again. No client could reconnect meanwhile, so the outage does not count against a session. But a session gets no more
-     * than half of its timeout from now, which is enough to reconnect. So only an outage near its end delays the expiry of a dead session. A silent session that has
-     * gained one timeout gains nothing more.
-     */
-    public void onOutageEnded(long outageMs, long nowMs) {
+    /** For a new leader: sets each deadline by the session's last activity under any leader. */
+    public void inherit(LongUnaryOperator lastActiveMs) {
         for (Session session : sessions.values()) {
-            long neededMs = nowMs - session.timeoutMs / 2 - session.countsFromMs;
-            long addedMs = Math.min(outageMs, neededMs);
-            if (!session.closing && addedMs > 0 && session.creditMs < session.timeoutMs) {
-                session.creditMs += addedMs;
-                extend(session, session.countsFromMs + addedMs);
-            }
+            awaitReturn(session, lastActiveMs.applyAsLong(session.id), session.activeMs);
         }
     }
 
-    /** No client could come for a while: each has its whole timeout again. */
-    void forgive(long nowMs) {
-        sessions.keySet().forEach(id -> touch(id, nowMs));
+    /** For a table that outlasts its leaders: clients can connect again from now on. */
+    void awaitReturns(long nowMs) {
+        sessions.values().forEach(session -> awaitReturn(session, session.activeMs, nowMs));
+    }
+
+    /**
+     * An idle client was silent for up to a ping interval when its leader failed, and still gets a whole timeout to return. The interval does not
+     * change the session's age, so several leader changes add it only once.
+     */
+    private void awaitReturn(Session session, long lastActiveMs, long servedSinceMs) {
+        long fromMs = Math.min(servedSinceMs, lastActiveMs + pingIntervalMs(session.timeoutMs));
+        if (!session.closing && bucketOf(fromMs + session.timeoutMs) != session.bucketMs) {
+            move(session, fromMs);
+        }
+    }
+
+    private static long pingIntervalMs(long timeoutMs) {
+        return timeoutMs / 3;
     }
 
     public int timeoutMs(long id) {
@@ -259,7 +255,6 @@ public final class SessionTable {
 
     private void move(Session session, long heardMs) {
         leaveBucket(session);
-        session.countsFromMs = heardMs;
         session.bucketMs = bucketOf(heardMs + session.timeoutMs);
         Session first = buckets.putIfAbsent(session.bucketMs, session);
         session.next = first == null ? session : first;

@@ -1,5 +1,5 @@
 /**
- * Session ids, session expiry ({@link SessionTable}, {@link PauseDetector}), and the sessions that only this server knows ({@link
+ * Session ids, session expiry ({@link SessionTable}, {@link SessionClock}), and the sessions that only this server knows ({@link
  * LocalSessions}).
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code replica.stream}, {@code replica.connection}, {@code

@@ -2,6 +2,7 @@ package io.paddock.server.zab.history;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.space.SpaceOptions;
+import io.paddock.server.zab.ages.SessionAges;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.Proposal;
@@ -44,6 +45,7 @@ public final class History {
     private long unappliedBytes;
 
     private final DiskLag lag = new DiskLag();
+    private final SessionAges ages = new SessionAges();
 
     /** The newest epoch that this peer has promised to serve. On disk. Never goes back. */
     private long acceptedEpoch;
@@ -234,6 +236,10 @@ public final class History {
         return lag;
     }
 
+    public SessionAges ages() {
+        return ages;
+    }
+
     public RecentTxns recent() {
         return recent;
     }
@@ -254,6 +260,7 @@ public final class History {
                     "transaction " + Zxid.toHex(proposal.zxid()) + " came after " + Zxid.toHex(end));
         }
         end = proposal.zxid();
+        ages.onLogged(proposal.txn().header());
         outstanding.add(proposal);
         outstandingBytes += proposal.weight();
         if (!skipsLog) {
@@ -347,6 +354,7 @@ public final class History {
 
     /** The replica's tree replaces the history. Its zxid is the start of a new epoch. */
     public void restore(long zxid, EnsembleEffects effects) {
+        ages.forget();
         replace(EnsembleEffects.OWN_TREE, zxid, effects);
         persistEpochs(Zxid.epoch(zxid), Zxid.epoch(zxid), effects);
     }

@@ -38,6 +38,7 @@ public final class Learner {
     private boolean understandsCapacity;
     private boolean understandsExpiring;
     private boolean understandsDiverged;
+    private boolean keepsAges;
     private boolean unverifiedTree;
     /** The ensemble's capacity as it was last sent; null before the first. */
     private Capacity announced;
@@ -71,6 +72,7 @@ public final class Learner {
 
     private final Pings pings = new Pings();
     private final SessionReports reports = new SessionReports();
+    private final LeaderAges.Exchange ages = new LeaderAges.Exchange();
 
     /** What the last of its syncs waits for. */
     private long syncBarrier;
@@ -89,6 +91,7 @@ public final class Learner {
         understandsCapacity = info.capacity() != null;
         understandsExpiring = info.understandsExpiring();
         understandsDiverged = info.understandsDiverged();
+        keepsAges = follows && info.keepsAges();
         unverifiedTree = info.unverifiedTree();
         logParts = new LogParts(info.logPartBytes());
         follower = follows;
@@ -285,6 +288,15 @@ public final class Learner {
 
     LogParts logParts() {
         return logParts;
+    }
+
+    /** Whether it is a follower that takes and reports the ages of sessions. */
+    boolean keepsAges() {
+        return keepsAges;
+    }
+
+    LeaderAges.Exchange ages() {
+        return ages;
     }
 
     SessionReports reports() {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -255,7 +256,9 @@ public final class Learners {
     }
 
     public void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {
-        effects.send(learner.link(), QuorumPacket.of(PacketType.LEADER_INFO, Zxid.of(epoch, 0), info.toBytes()));
+        byte[] data =
+                info.withSessionAges(leadership != null && learner.keepsAges()).toBytes();
+        effects.send(learner.link(), QuorumPacket.of(PacketType.LEADER_INFO, Zxid.of(epoch, 0), data));
         learner.asked();
     }
 
@@ -518,14 +521,23 @@ public final class Learners {
 
     /** Returns the latest time at which a quorum is known to have followed this leader. No later leader was established before it. */
     public long quorumFollowedAtMs(long nowMs) {
+        return latestOfQuorum(learner -> learner.pings().followedAtMs(), nowMs);
+    }
+
+    /** Returns the latest time at which this leader has heard a quorum that serves clients. */
+    public long quorumHeardAtMs(long nowMs) {
+        return latestOfQuorum(
+                learner -> learner.phase() == Learner.Phase.SERVING ? learner.lastHeardMs() : SessionReports.NEVER,
+                nowMs);
+    }
+
+    private long latestOfQuorum(ToLongFunction<Learner> timeMs, long nowMs) {
         Quorums deciders = deciders(self.quorums());
-        LongPredicate hadQuorum = ms -> deciders.isQuorum(sid ->
-                sid == self.sid() || follows(sid, learner -> learner.pings().followedAtMs() >= ms));
+        LongPredicate hadQuorum = ms -> deciders.isQuorum(
+                sid -> sid == self.sid() || follows(sid, learner -> timeMs.applyAsLong(learner) >= ms));
         return LongStream.concat(
                         LongStream.of(nowMs),
-                        all().stream()
-                                .filter(Learner::follower)
-                                .mapToLong(learner -> learner.pings().followedAtMs()))
+                        all().stream().filter(Learner::follower).mapToLong(timeMs))
                 .filter(hadQuorum)
                 .max()
                 .orElse(SessionReports.NEVER);

@@ -4,6 +4,7 @@ import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Collections;
 import java.util.SortedSet;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The interface through which a leading or following role passes client requests and their results to the server. An
@@ -29,6 +30,14 @@ public interface ClientSide {
     default SortedSet<Long> expiringSessions() {
         return Collections.emptySortedSet();
     }
+
+    /** Returns the time of the clock by which this leader expires sessions. */
+    default long sessionClockMs() {
+        return 0;
+    }
+
+    /** The leader knows now when each session was last active. It keeps the ages of those sessions for which the function is called. */
+    default void inheritAges(LongUnaryOperator lastActiveMs) {}
 
     /** The leader answers one of its own clients: everything that was proposed before its sync is committed. */
     default void onSynced(WriteRequest.Origin origin) {}

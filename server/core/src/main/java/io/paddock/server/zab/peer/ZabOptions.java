@@ -109,6 +109,11 @@ public record ZabOptions(
 
     /** Of that time between two of its ticks, what a leader can hold against others. */
     public long watchedMs(long betweenTicksMs) {
-        return Math.min(betweenTicksMs, pingMs() + LATE_MS_MAX);
+        return Math.min(betweenTicksMs, heartbeatGapMs());
+    }
+
+    /** The longest time between two heartbeats of a healthy leader, or between two responses to them. */
+    public long heartbeatGapMs() {
+        return pingMs() + LATE_MS_MAX;
     }
 }

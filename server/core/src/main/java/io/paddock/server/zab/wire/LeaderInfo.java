@@ -22,13 +22,25 @@ import io.paddock.common.wire.WireOutput;
  * @param keeperWrites the flag {@value #KEEPER_WRITES}: the leader understands the writes of ClickHouse Keeper's extensions
  * @param raiseVersions the flag {@value #RAISE_VERSIONS}: the leader understands that request
  * @param recovery the fingerprint of the recovery that the leader's data descends from; 0 if there is none, or the leader does not say
+ * @param sessionAges the flag {@value #SESSION_AGES}: the leader sends the ages of sessions to this learner
  */
 public record LeaderInfo(
-        boolean ours, Leadership leadership, boolean keeperWrites, boolean raiseVersions, int recovery) {
+        boolean ours,
+        Leadership leadership,
+        boolean keeperWrites,
+        boolean raiseVersions,
+        int recovery,
+        boolean sessionAges) {
 
     private static final int OURS = 0x5041_4431;
     private static final int KEEPER_WRITES = 1;
     private static final int RAISE_VERSIONS = 2;
+    private static final int SESSION_AGES = 4;
+
+    /** A leader that sends no session ages. */
+    public LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites, boolean raiseVersions, int recovery) {
+        this(ours, leadership, keeperWrites, raiseVersions, recovery, false);
+    }
 
     /** A leader that sends no flags. */
     public LeaderInfo(boolean ours, Leadership leadership) {
@@ -47,7 +59,17 @@ public record LeaderInfo(
                 ours && in.remaining() >= 2 * Long.BYTES ? new Leadership(in.int64(), in.int64()) : null;
         int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
         int recovery = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
-        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0, (flags & RAISE_VERSIONS) != 0, recovery);
+        return new LeaderInfo(
+                ours,
+                leadership,
+                (flags & KEEPER_WRITES) != 0,
+                (flags & RAISE_VERSIONS) != 0,
+                recovery,
+                (flags & SESSION_AGES) != 0);
+    }
+
+    public LeaderInfo withSessionAges(boolean sendsAges) {
+        return new LeaderInfo(ours, leadership, keeperWrites, raiseVersions, recovery, sendsAges);
     }
 
     public byte[] toBytes() {
@@ -58,7 +80,9 @@ public record LeaderInfo(
         if (leadership != null) {
             out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
         }
-        int flags = (keeperWrites ? KEEPER_WRITES : 0) | (raiseVersions ? RAISE_VERSIONS : 0);
+        int flags = (keeperWrites ? KEEPER_WRITES : 0)
+                | (raiseVersions ? RAISE_VERSIONS : 0)
+                | (sessionAges ? SESSION_AGES : 0);
         if (flags != 0 || recovery != 0) {
             out.int32(flags);
         }

@@ -17,6 +17,7 @@ import io.paddock.server.space.Capacity;
  * @param logPartBytes the heap that one of the {@code LogParts} may take on the learner; 0 if it takes no parts
  * @param understandsExpiring the flag {@value #EXPIRING}: the learner reads the list of expiring sessions in a PING
  * @param understandsDiverged the flag {@value #DIVERGED}: the learner takes {@link PacketType#DIVERGED} before a SNAP
+ * @param keepsAges the flag {@value #AGES}: the learner takes {@link PacketType#SESSION_AGES}
  */
 public record LearnerInfo(
         long sid,
@@ -29,7 +30,8 @@ public record LearnerInfo(
         boolean unverifiedTree,
         long logPartBytes,
         boolean understandsExpiring,
-        boolean understandsDiverged) {
+        boolean understandsDiverged,
+        boolean keepsAges) {
 
     /** The only version in use since release 3.4. */
     public static final int PROTOCOL_VERSION = 0x10000;
@@ -41,6 +43,7 @@ public record LearnerInfo(
     private static final int UNVERIFIED = 2;
     private static final int EXPIRING = 4;
     private static final int DIVERGED = 8;
+    private static final int AGES = 16;
     private static final int BYTES = 52 + Capacity.BYTES;
 
     public LearnerInfo(
@@ -51,7 +54,19 @@ public record LearnerInfo(
             long applied,
             boolean understandsTransfer,
             Capacity capacity) {
-        this(sid, protocolVersion, configVersion, ours, applied, understandsTransfer, capacity, false, 0, false, false);
+        this(
+                sid,
+                protocolVersion,
+                configVersion,
+                ours,
+                applied,
+                understandsTransfer,
+                capacity,
+                false,
+                0,
+                false,
+                false,
+                false);
     }
 
     /** A learner of another make. */
@@ -81,7 +96,8 @@ public record LearnerInfo(
                 (flags & UNVERIFIED) != 0,
                 logPartBytes,
                 (flags & EXPIRING) != 0,
-                (flags & DIVERGED) != 0);
+                (flags & DIVERGED) != 0,
+                (flags & AGES) != 0);
     }
 
     public byte[] toBytes() {
@@ -95,7 +111,8 @@ public record LearnerInfo(
             int flags = (understandsTransfer ? TRANSFER : 0)
                     | (unverifiedTree ? UNVERIFIED : 0)
                     | (understandsExpiring ? EXPIRING : 0)
-                    | (understandsDiverged ? DIVERGED : 0);
+                    | (understandsDiverged ? DIVERGED : 0)
+                    | (keepsAges ? AGES : 0);
             if (flags != 0 || capacity != null) {
                 out.int32(flags);
             }

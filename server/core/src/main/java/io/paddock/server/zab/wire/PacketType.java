@@ -44,6 +44,8 @@ public enum PacketType {
     DIVERGED(107),
     /** Only between Paddock servers: the leader resigns and names its successor ({@code LeaderTransfer}). */
     TRANSFER(110),
+    /** Only between a leader and a follower that asks for it: how long sessions have been silent ({@code AgeMessage}). */
+    SESSION_AGES(115),
     /** Only between Paddock servers: what a learner, or the ensemble, can store ({@link CapacityPacket}). */
     CAPACITY(120);
 

@@ -13,6 +13,7 @@ import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.sessions.SessionClock;
 import io.paddock.server.replica.stream.AppliedStream;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.txn.WriteResults;
@@ -33,7 +34,7 @@ class PendingRequestsTest {
             new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL, true, false),
             stream,
             ReplicaListener.NONE,
-            time);
+            new SessionClock(time, 300));
     private final Attachments attachments = new Attachments(stream, time);
     private final PendingRequests requests = new PendingRequests(attachments, locals, stream);
 

@@ -13,6 +13,7 @@ import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.sessions.SessionClock;
 import io.paddock.server.replica.stream.AppliedStream;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
@@ -37,7 +38,7 @@ class ReturnedWritesTest {
             new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL, true, false),
             stream,
             ReplicaListener.NONE,
-            time);
+            new SessionClock(time, 300));
     private final PendingRequests requests = new PendingRequests(new Attachments(stream, time), locals, stream);
 
     /** The protocol does not require a client to change its xid. */

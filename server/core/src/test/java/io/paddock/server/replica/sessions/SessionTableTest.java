@@ -129,15 +129,21 @@ class SessionTableTest {
     }
 
     @Test
-    void afterAPauseEveryOpenSessionHasItsFullTimeout() {
-        table.add(1, 2000, connection, 0);
+    void leaderChangesAddAThirdOfTheTimeoutOnlyOnce() {
+        table.add(1, 6000, connection, 0);
         table.add(2, 30_000, connection, 0);
-        table.add(3, 2000, connection, 0);
+        table.add(3, 6000, connection, 0);
         table.markClosing(3);
-        table.forgive(20_000);
-        assertThat(table.expired(21_999, 100)).isEmpty();
-        assertThat(table.expired(23_000, 100)).containsExactly(1L);
-        assertThat(table.expired(49_999, 100)).containsExactly(1L);
-        assertThat(table.expired(51_000, 100)).containsExactly(1L, 2L);
+        table.awaitReturns(4000);
+        table.awaitReturns(5000);
+        assertThat(table.byDeadline()).containsExactly(Map.entry(9000L, List.of(1L)), Map.entry(36_000L, List.of(2L)));
+    }
+
+    @ParameterizedTest(name = "{0} ms old when the leader began: expires at {1}")
+    @CsvSource({"-5000, 7000", "0, 7000", "2000, 7000", "2001, 6000", "6000, 3000", "9000, 0"})
+    void anInheritedSessionExpiresAtFourThirdsOfItsTimeoutOrOneTimeoutAfterTheStart(long ageMs, long deadlineMs) {
+        table.add(1, 6000, null, 0);
+        table.inherit(id -> -ageMs);
+        assertThat(table.byDeadline()).containsOnlyKeys(deadlineMs);
     }
 }

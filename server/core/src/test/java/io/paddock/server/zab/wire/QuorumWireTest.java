@@ -139,7 +139,18 @@ class QuorumWireTest {
     @Test
     void theSizeOfALogPartFollowsTheCapacity() {
         LearnerInfo info = new LearnerInfo(
-                2, LearnerInfo.PROTOCOL_VERSION, 3, true, 4, true, WITH_CAPACITY.capacity(), false, 6, false, false);
+                2,
+                LearnerInfo.PROTOCOL_VERSION,
+                3,
+                true,
+                4,
+                true,
+                WITH_CAPACITY.capacity(),
+                false,
+                6,
+                false,
+                false,
+                false);
         byte[] data = info.toBytes();
 
         assertThat(HexFormat.of().formatHex(data))

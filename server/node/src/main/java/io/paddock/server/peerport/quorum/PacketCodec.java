@@ -73,7 +73,9 @@ final class PacketCodec {
             return null;
         }
         int dataLength = in.getInt(start + DATA_AT - Integer.BYTES);
-        long limit = in.getInt(start) == PacketType.PING.code() ? Math.max(dataBytesMax, PING_BYTES_MAX) : dataBytesMax;
+        int code = in.getInt(start);
+        boolean listsSessions = code == PacketType.PING.code() || code == PacketType.SESSION_AGES.code();
+        long limit = listsSessions ? Math.max(dataBytesMax, PING_BYTES_MAX) : dataBytesMax;
         if (dataLength < NULL || dataLength > limit) {
             throw new MalformedRecord("a packet of type " + in.getInt(start) + " announces " + dataLength
                     + " bytes of data, 0 to " + limit + " are allowed");

@@ -133,10 +133,14 @@ final class ServerState implements ServerView {
         // Of these alone: a leader knows the sessions of the whole ensemble, and nothing is written while it is asked.
         Map<Long, Long> deadlines = replica(replica -> {
             Sequencer leader = replica.clients().sequencer();
-            return leader == null ? new HashMap<>() : leader.sessions().deadlinesOf(ids);
+            if (leader == null) {
+                return new HashMap<>();
+            }
+            long wallOffsetMs = wallOffsetMs(leader);
+            Map<Long, Long> ofLeader = leader.sessions().deadlinesOf(ids);
+            ofLeader.replaceAll((id, deadlineMs) -> deadlineMs + wallOffsetMs);
+            return ofLeader;
         });
-        long wallOffsetMs = wallOffsetMs();
-        deadlines.replaceAll((id, deadlineMs) -> deadlineMs + wallOffsetMs);
         return views.stream().map(view -> withDeadline(view, deadlines)).toList();
     }
 
@@ -194,7 +198,7 @@ final class ServerState implements ServerView {
             if (leader == null) {
                 return List.of();
             }
-            long wallOffsetMs = wallOffsetMs();
+            long wallOffsetMs = wallOffsetMs(leader);
             List<SessionView> views = new ArrayList<>();
             leader.sessions()
                     .byDeadline()
@@ -204,9 +208,11 @@ final class ServerState implements ServerView {
         });
     }
 
-    /** What makes a time of the replica's clock one of the wall clock. */
-    private static long wallOffsetMs() {
-        return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    /** Converts a time of the leader's session clock to the wall clock. */
+    private static long wallOffsetMs(Sequencer leader) {
+        return leader.clock().toStepTime(0)
+                + System.currentTimeMillis()
+                - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     @Override

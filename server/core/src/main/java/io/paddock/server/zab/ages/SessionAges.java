@@ -1,0 +1,89 @@
+package io.paddock.server.zab.ages;
+
+import static io.paddock.server.zab.ages.ActivityTimes.UNKNOWN;
+
+import io.paddock.common.OpCode;
+import io.paddock.server.txn.TxnHeader;
+
+/**
+ * What one voter knows about the silence of each session. The ages outlast the voter's roles, but not its process. They grow only when a leader's
+ * session clock advances, and all times are those of that clock. An unknown age counts as 0, so forgetting an age is always safe.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class SessionAges {
+    private static final long NO_MEMBERS = -1;
+
+    private ActivityTimes times = new ActivityTimes();
+    /** Converts the stored times to the current leader's clock. */
+    private long offsetMs;
+
+    private long clockMs;
+    private long membersVersion = NO_MEMBERS;
+
+    /** Changes to another leader's clock, which shows that time. All ages stay the same. */
+    public void changeClock(long newClockMs) {
+        offsetMs += newClockMs - clockMs;
+        clockMs = newClockMs;
+    }
+
+    /** Advances the clock, and takes the message's entries. Takes ownership of a message that has all sessions. */
+    public void apply(AgeMessage message) {
+        clockMs = message.clockMs();
+        if (message.kind() == AgeMessage.Kind.ALL) {
+            times = message.times();
+            offsetMs = 0;
+        } else {
+            message.times().forEach(this::set);
+        }
+    }
+
+    private void set(long sessionId, long activeMs) {
+        if (activeMs == UNKNOWN) {
+            times.remove(sessionId);
+        } else {
+            times.put(sessionId, activeMs - offsetMs);
+        }
+    }
+
+    /** The commit of a new session or of a marker confirms activity, and may precede the next heartbeat. */
+    public void onLogged(TxnHeader txn) {
+        if (txn.type() == OpCode.CREATE_SESSION || txn.cxid() == TxnHeader.SESSION_MARKER_CXID) {
+            times.remove(txn.sessionId());
+        }
+    }
+
+    public void forget() {
+        times = new ActivityTimes();
+    }
+
+    /** These ages include all activity that was confirmed before that version of the members was proposed. */
+    public void markCompleteFor(long version) {
+        membersVersion = version;
+    }
+
+    public boolean isCompleteFor(long version) {
+        return membersVersion == version;
+    }
+
+    /** Returns the time of the session's last activity, or {@link ActivityTimes#UNKNOWN}. */
+    public long activeMs(long sessionId) {
+        long storedMs = times.get(sessionId);
+        return storedMs == UNKNOWN ? UNKNOWN : storedMs + offsetMs;
+    }
+
+    /** Returns a copy of the entries from that time on. */
+    public ActivityTimes activeSince(long sinceMs) {
+        ActivityTimes copy = new ActivityTimes();
+        times.forEach((sessionId, storedMs) -> {
+            if (storedMs + offsetMs >= sinceMs) {
+                copy.put(sessionId, storedMs + offsetMs);
+            }
+        });
+        return copy;
+    }
+
+    public AgeMessage all() {
+        return new AgeMessage(AgeMessage.Kind.ALL, clockMs, activeSince(Long.MIN_VALUE));
+    }
+}

@@ -1,0 +1,162 @@
+package io.paddock.server.zab.leader;
+
+import static io.paddock.server.zab.ages.ActivityTimes.UNKNOWN;
+
+import io.paddock.server.zab.ages.ActivityTimes;
+import io.paddock.server.zab.ages.AgeMessage;
+import io.paddock.server.zab.ages.AgeMessage.Kind;
+import io.paddock.server.zab.ages.SessionAges;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.ClientSide;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.List;
+
+/**
+ * Inherits the ages of sessions from earlier leaders, and sends them to the followers (decision 0049). No session becomes older than the time
+ * since its last confirmed activity:
+ *
+ * <ol>
+ *   <li>A response to a heartbeat confirms all earlier activity. So before each heartbeat, a follower gets all activity that this leader has heard
+ *       and the follower has not. Commits confirm activity too ({@link SessionAges#onLogged}).
+ *   <li>A voter that gets no ages from its leader has forgotten its own. So each confirmed activity has a quorum with no higher age.
+ *   <li>A new leader takes each session's lowest age in a quorum. Until then it counts from its own start, and replaces no follower's ages.
+ *   <li>Quorums of different members need not intersect. So a leader whose ages predate its members inherits none.
+ * </ol>
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class LeaderAges {
+
+    private enum Sent {
+        NOTHING,
+        ACTIVITY,
+        REQUEST,
+        ALL
+    }
+
+    /** The state of one learner's connection. */
+    static final class Exchange {
+        private final AgeMessage.Reader reader = new AgeMessage.Reader();
+        private Sent sent = Sent.NOTHING;
+        /** Null before the report arrives, and after the leader has inherited. */
+        private ActivityTimes report;
+    }
+
+    private final Self self;
+    private final Learners learners;
+    private final SessionAges ages;
+    /** Since the last heartbeat. */
+    private ActivityTimes changes = new ActivityTimes();
+
+    private long beganMs;
+    private boolean hasInherited;
+
+    public LeaderAges(Self self, Learners learners) {
+        this.self = self;
+        this.learners = learners;
+        this.ages = self.history().ages();
+    }
+
+    /** This leader's session clock starts at that time. */
+    public void begin(long clockMs) {
+        beganMs = clockMs;
+        ages.changeClock(clockMs);
+    }
+
+    public void onActive(long sessionId, long activeMs) {
+        if (learners.leadership() != null) {
+            changes.put(sessionId, activeMs);
+        }
+    }
+
+    public void onClosed(long sessionId) {
+        onActive(sessionId, UNKNOWN);
+    }
+
+    /** Takes a packet of a follower's report. Returns whether the next heartbeat has a new report to use. */
+    public boolean onReport(Learner follower, QuorumPacket packet) {
+        AgeMessage message = follower.ages().reader.read(packet);
+        if (message == null || hasInherited) {
+            return false;
+        }
+        follower.ages().report = message.times();
+        return true;
+    }
+
+    /** Call right before each heartbeat that can confirm activity. */
+    public void beforeHeartbeat(ClientSide clients, EnsembleEffects effects) {
+        long clockMs = clients.sessionClockMs();
+        AgeMessage update = new AgeMessage(Kind.CHANGES, clockMs, changes);
+        changes = new ActivityTimes();
+        ages.apply(update);
+        // The oracle has no say here, because the other voter may have confirmed activity alone.
+        if (!hasInherited && self.quorums().isQuorum(this::hasReported)) {
+            inherit(clients, clockMs);
+        }
+        if (hasInherited) {
+            ages.markCompleteFor(membersVersion());
+        }
+        List<QuorumPacket> packets = update.toPackets();
+        for (Learner learner : learners.all()) {
+            if (learner.keepsAges() && learner.phase() == Learner.Phase.SERVING) {
+                packetsFor(learner, update, packets).forEach(packet -> effects.send(learner.link(), packet));
+            }
+        }
+    }
+
+    private List<QuorumPacket> packetsFor(Learner follower, AgeMessage update, List<QuorumPacket> ofUpdate) {
+        Exchange exchange = follower.ages();
+        if (hasInherited && exchange.sent != Sent.ALL) {
+            exchange.sent = Sent.ALL;
+            return ages.all().toPackets();
+        } else if (exchange.sent == Sent.NOTHING) {
+            exchange.sent = Sent.ACTIVITY;
+            return new AgeMessage(Kind.CHANGES, update.clockMs(), ages.activeSince(beganMs)).toPackets();
+        } else if (exchange.sent == Sent.ACTIVITY && follower.reports().hasConfirmed()) {
+            // A report can be large, so it waits until the follower's held clients are served again.
+            exchange.sent = Sent.REQUEST;
+            return new AgeMessage(Kind.REQUEST, update.clockMs(), update.times()).toPackets();
+        }
+        return ofUpdate;
+    }
+
+    private boolean hasReported(long sid) {
+        return sid == self.sid() || learners.follows(sid, follower -> reportOf(follower) != null);
+    }
+
+    /** Returns null until the report has arrived. A voter that keeps no ages has an empty report. */
+    private static ActivityTimes reportOf(Learner follower) {
+        return follower.keepsAges() ? follower.ages().report : new ActivityTimes();
+    }
+
+    private void inherit(ClientSide clients, long clockMs) {
+        if (!ages.isCompleteFor(membersVersion())) {
+            ages.forget();
+        }
+        List<ActivityTimes> reports = self.quorums().voters().stream()
+                .filter(sid -> sid != self.sid() && hasReported(sid))
+                .map(sid -> reportOf(learners.follower(sid)))
+                .toList();
+        ActivityTimes inherited = new ActivityTimes();
+        clients.inheritAges(sessionId -> {
+            long activeMs = orNow(ages.activeMs(sessionId), clockMs);
+            for (ActivityTimes report : reports) {
+                activeMs = Math.max(activeMs, orNow(report.get(sessionId), clockMs));
+            }
+            inherited.put(sessionId, activeMs);
+            return activeMs;
+        });
+        ages.apply(new AgeMessage(Kind.ALL, clockMs, inherited));
+        learners.all().forEach(learner -> learner.ages().report = null);
+        hasInherited = true;
+    }
+
+    private static long orNow(long activeMs, long clockMs) {
+        return activeMs == UNKNOWN ? clockMs : activeMs;
+    }
+
+    private long membersVersion() {
+        return self.configuration().lastSeen().version();
+    }
+}
