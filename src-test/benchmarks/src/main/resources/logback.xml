@@ -11,6 +11,9 @@
   <logger name="org.apache.zookeeper.ClientCnxn" level="ERROR" />
   <!-- Curator's queue logs a stack trace when it is closed during a request. -->
   <logger name="org.apache.curator.framework.recipes.queue" level="OFF" />
+  <!-- Curator warns of each lost session, which the fault matrix counts. -->
+  <logger name="org.apache.curator.ConnectionState" level="ERROR" />
+  <logger name="org.apache.curator.framework.state" level="ERROR" />
   <root level="WARN">
     <appender-ref ref="CONSOLE" />
   </root>

@@ -1,5 +1,7 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.faultreport.FaultTable;
+import io.paddock.benchmarks.faultreport.ResultFile;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.network.Namespaces;
 import java.io.IOException;
@@ -27,36 +29,71 @@ public final class FaultMatrix {
               --products LIST  zookeeper, paddock (this build) and the directory of another Paddock distribution,
                                with commas (zookeeper,paddock)
               --runs N         runs of each row on each product (3)
-              --parallel N     ensembles that run at the same time; each needs about 400 MB (20)
+              --results FILE   append each result to this file, and skip the runs that it already has (a new file)
+              --report         run nothing, and print the tables for --results
+              --parallel N     ensembles in a wave; each needs about 300 MB (24)
+              --stagger-ms N   time between the ensembles of a wave; raise it to lower the CPU load (3000)
               --list           print the rows
 
-            Exit code 1: Paddock is worse than ZooKeeper in a cell. Exit code 2: a run could not be measured.""";
+            Exit code 1: Paddock has a material loss that no guarantee explains. Exit code 2: a run is missing.""";
 
     private static final Duration LIMIT = Duration.ofDays(1);
 
     /** What the command line asks for. The products have their names, and that of {@link Contender#OTHER} is its directory. */
-    record Plan(List<FaultRow> rows, Map<Contender, String> products, int runs, int parallel) {
+    record Plan(
+            List<FaultRow> rows,
+            Map<Contender, String> products,
+            int runs,
+            Path results,
+            boolean reportOnly,
+            int parallel,
+            Duration stagger) {
 
-        static Plan parse(List<String> arguments) {
+        static Plan parse(List<String> arguments, Path logs) {
             List<FaultRow> named = new ArrayList<>();
             String products = "zookeeper,paddock";
             int runs = 3;
-            int parallel = 20;
+            Path results = logs.resolve("results.tsv");
+            boolean reportOnly = false;
+            int parallel = 24;
+            int staggerMs = 3000;
             for (int i = 0; i < arguments.size(); i++) {
                 switch (arguments.get(i)) {
                     case "--products" -> products = value(arguments, ++i);
                     case "--runs" -> runs = Integer.parseInt(value(arguments, ++i));
                     case "--parallel" -> parallel = Integer.parseInt(value(arguments, ++i));
+                    case "--stagger-ms" -> staggerMs = Integer.parseInt(value(arguments, ++i));
+                    case "--results" -> results = Path.of(value(arguments, ++i)).toAbsolutePath();
+                    case "--report" -> reportOnly = true;
                     default -> named.addAll(rowsBeginningWith(arguments.get(i)));
                 }
             }
-            if (runs < 1 || parallel < 1) {
-                throw new IllegalArgumentException("--runs and --parallel must be positive");
+            if (runs < 1 || parallel < 1 || staggerMs < 1) {
+                throw new IllegalArgumentException("--runs, --parallel and --stagger-ms must be positive");
+            }
+            if (reportOnly && !Files.exists(results)) {
+                throw new IllegalArgumentException("--report needs --results with an existing file");
             }
             List<FaultRow> rows = FaultRow.ALL.stream()
                     .filter(row -> named.isEmpty() || named.contains(row))
                     .toList();
-            return new Plan(rows, parseProducts(products), runs, parallel);
+            return new Plan(
+                    rows, parseProducts(products), runs, results, reportOnly, parallel, Duration.ofMillis(staggerMs));
+        }
+
+        /** Reads the results that exist so far. */
+        FaultTable table() throws IOException {
+            return new FaultTable(
+                    rows.stream().map(FaultRow::scenario).toList(),
+                    List.copyOf(products.values()),
+                    runs,
+                    new ResultFile(results).read());
+        }
+
+        void selectOtherDistribution() {
+            if (products.containsKey(Contender.OTHER)) {
+                System.setProperty(PaddockScript.OTHER, products.get(Contender.OTHER));
+            }
         }
 
         private static String value(List<String> arguments, int i) {
@@ -68,7 +105,7 @@ public final class FaultMatrix {
 
         private static List<FaultRow> rowsBeginningWith(String prefix) {
             List<FaultRow> rows = FaultRow.ALL.stream()
-                    .filter(row -> row.name().startsWith(prefix))
+                    .filter(row -> row.scenario().name().startsWith(prefix))
                     .toList();
             if (rows.isEmpty()) {
                 throw new IllegalArgumentException(prefix + " is neither an option nor a row; --list prints the rows");
@@ -80,7 +117,7 @@ public final class FaultMatrix {
             Map<Contender, String> products = new EnumMap<>(Contender.class);
             for (String name : list.split(",", -1)) {
                 if (name.equals("zookeeper")) {
-                    products.put(Contender.APACHE, "ZooKeeper");
+                    products.put(Contender.APACHE, FaultTable.ZOOKEEPER);
                 } else if (name.equals("paddock")) {
                     products.put(Contender.PADDOCK, "Paddock");
                 } else if (!Files.isExecutable(Path.of(name, "bin", "zkServer.sh"))) {
@@ -98,8 +135,13 @@ public final class FaultMatrix {
 
     private FaultMatrix() {}
 
-    public static void main(String[] args) throws IOException, InterruptedException {
-        System.exit(run(List.of(args)));
+    public static void main(String[] args) throws InterruptedException {
+        try {
+            System.exit(run(List.of(args)));
+        } catch (IOException e) {
+            System.err.println("The fault matrix cannot run: " + e);
+            System.exit(2);
+        }
     }
 
     private static int run(List<String> arguments) throws IOException, InterruptedException {
@@ -108,29 +150,48 @@ public final class FaultMatrix {
             return 0;
         }
         if (arguments.contains("--list")) {
-            FaultRow.ALL.forEach(row -> System.out.printf("%-28s %s%n", row.name(), row.title()));
+            FaultRow.ALL.forEach(row -> System.out.printf(
+                    "%-28s %s%n", row.scenario().name(), row.scenario().title()));
             return 0;
         }
+        Path logs = Installation.repository()
+                .resolve("src-test/benchmarks/target/fault-matrix/run-" + System.currentTimeMillis());
+        Plan plan;
         try {
-            Plan.parse(arguments);
+            plan = Plan.parse(arguments, logs);
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage() + "\n\n" + USAGE);
             return 2;
         }
+        if (!plan.reportOnly() && !plan.table().missingRuns().isEmpty()) {
+            measure(plan, logs, arguments);
+        }
+        FaultTable table = plan.table();
+        System.out.print(table.markdown());
+        if (!table.missingRuns().isEmpty()) {
+            System.out.println(
+                    "To add the missing runs, run the matrix on an idle machine with --results " + plan.results());
+        }
+        return table.exitCode();
+    }
+
+    /** A run that fails leaves no result, and the table reports it as missing. */
+    private static void measure(Plan plan, Path logs, List<String> arguments) throws IOException, InterruptedException {
         Namespaces namespaces = Namespaces.tried();
         if (!namespaces.areAllowed()) {
-            System.err.println(namespaces.obstacle() + "\nRun as root, or allow user namespaces.");
-            return 2;
+            throw new IOException(namespaces.obstacle() + "\nRun as root, or allow user namespaces.");
         }
-        Path results =
-                Files.createDirectories(Installation.repository().resolve("src-test/benchmarks/target/fault-matrix"));
-        Path directory = Files.createTempDirectory(results, "run-");
-        Path data = Files.createDirectory(directory.resolve("data"));
+        Path data = Files.createDirectories(logs.resolve("data"));
+        Files.createDirectories(plan.results().getParent());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(data)));
-        System.out.println("The servers' logs go to " + directory);
-        String[] all = Stream.concat(Stream.of(directory.toString(), data.toString()), arguments.stream())
+        System.out.println("The servers' logs go to " + logs + ", and the results to " + plan.results());
+        plan.selectOtherDistribution();
+        for (Contender product : plan.products().keySet()) {
+            FaultJvms.createArchive(product, data);
+        }
+        String[] all = Stream.concat(Stream.of(logs.toString(), data.toString()), arguments.stream())
                 .toArray(String[]::new);
-        return namespaces.run(FaultWaves.class, LIMIT.toSeconds(), all);
+        namespaces.run(FaultWaves.class, LIMIT.toSeconds(), all);
     }
 
     /** Also runs after Ctrl-C and SIGTERM. */

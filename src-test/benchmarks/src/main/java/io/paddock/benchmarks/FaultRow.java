@@ -1,13 +1,17 @@
 package io.paddock.benchmarks;
 
-import static io.paddock.benchmarks.FaultRow.Setting.FIVE_VOTERS;
-import static io.paddock.benchmarks.FaultRow.Setting.IMAGE_LIMITS;
-import static io.paddock.benchmarks.FaultRow.Setting.ISOLATES;
-import static io.paddock.benchmarks.FaultRow.Setting.PROXIES;
-import static io.paddock.benchmarks.FaultRow.Setting.RECURRING;
-import static io.paddock.benchmarks.FaultRow.Setting.SLOW_RECOVERY;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.CPU_BOUND;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.FIVE_VOTERS;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.IMAGE_LIMITS;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.IN_MANUAL;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.ISOLATES;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.LONG;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.PROXIES;
 
+import io.paddock.benchmarks.faultreport.Scenario;
+import io.paddock.benchmarks.faultreport.Scenario.Trait;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -16,104 +20,141 @@ import java.util.Set;
  *
  * @param before the first of a pair of faults; the clients get some time to recover from it before the measurement starts
  * @param fault starts when the lock's holder dies
- * @param fsyncMs the time of each fsync on all servers, or 0
  */
-record FaultRow(String name, String title, Action before, Action fault, int fsyncMs, Set<Setting> settings) {
+record FaultRow(Scenario scenario, Action before, Action fault) {
 
     @FunctionalInterface
     interface Action {
         void apply(FaultedEnsemble ensemble) throws IOException;
     }
 
-    enum Setting {
-        FIVE_VOTERS,
-        /** The container image's {@code initLimit=5} and {@code syncLimit=2}. */
-        IMAGE_LIMITS,
-        /** The servers connect through relays, which accept every connection. */
-        PROXIES,
-        /** The fault repeats. The dead session is longer than the period, so that each stall could renew it. */
-        RECURRING,
-        /** A running server is cut off. ZooKeeper then serves stale reads, and guarantee G6 makes Paddock hold them back. */
-        ISOLATES,
-        SLOW_RECOVERY
-    }
-
     private static final Action NOTHING = e -> {};
-    private static final Action KILL_LEADER = e -> e.leader().kill();
-    private static final Action KILL_FOLLOWER = e -> e.follower().kill();
+    private static final Action KILL_LEADER = e -> e.signal(e.leader(), "KILL");
+    private static final Action HANG_LEADER = e -> e.signal(e.leader(), "STOP");
+    private static final Action KILL_FOLLOWER = e -> e.signal(e.follower(), "KILL");
+
+    /** The shortest time between two faults that follow each other soon. */
+    private static final Duration RESPITE = Duration.ofSeconds(3);
 
     static final List<FaultRow> ALL = List.of(
-            row("leader-killed", "Leader killed", NOTHING, KILL_LEADER),
-            row(
-                    "leader-stopped",
-                    "Leader stopped with SIGTERM",
-                    NOTHING,
-                    e -> e.leader().stop()),
-            row("leader-hung", "Leader hangs", NOTHING, e -> e.leader().signal("STOP")),
+            row("leader-killed", "Leader killed", NOTHING, KILL_LEADER, CPU_BOUND, IN_MANUAL),
+            row("leader-stopped", "Leader stopped with SIGTERM", NOTHING, e -> e.signal(e.leader(), "TERM"), CPU_BOUND),
+            row("leader-hung", "Leader hangs", NOTHING, HANG_LEADER, LONG, IN_MANUAL),
             row("pause-1.5s", "Leader pauses for 1.5 s", NOTHING, pauseLeader(1500)),
             row("pause-3s", "Leader pauses for 3 s", NOTHING, pauseLeader(3000)),
+            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000), IN_MANUAL),
             row("pause-five-voters", "Five voters; leader pauses for 5 s", NOTHING, pauseLeader(5000), FIVE_VOTERS),
-            row("pause-one-down", "One server down; leader pauses for 5 s", KILL_FOLLOWER, pauseLeader(5000)),
             row(
                     "pause-no-new-connections",
                     "SYNs dropped; leader pauses for 1.6 s",
                     FaultedEnsemble::dropNewConnections,
-                    pauseLeader(1600)),
+                    pauseLeader(1600),
+                    ISOLATES),
             row(
+                    "one-down-leader-5s",
+                    "One server down; leader pauses for 5 s",
+                    KILL_FOLLOWER,
+                    pauseLeader(5000),
+                    ISOLATES),
+            row(
+                    "one-down-leader-8s",
+                    "One server down; leader pauses for 8 s",
+                    KILL_FOLLOWER,
+                    pauseLeader(8000),
+                    ISOLATES,
+                    LONG),
+            row(
+                    "one-down-follower-5s",
+                    "One server down; follower pauses for 5 s",
+                    KILL_FOLLOWER,
+                    pauseFollower(5000),
+                    ISOLATES,
+                    IN_MANUAL),
+            row(
+                    "one-down-follower-8s",
+                    "One server down; follower pauses for 8 s",
+                    KILL_FOLLOWER,
+                    pauseFollower(8000),
+                    ISOLATES,
+                    LONG,
+                    IN_MANUAL),
+            row(
+                    "second-hang",
+                    "Leader pauses for 1.6 s; then the leader hangs",
+                    withRespite(pauseLeader(1600)),
+                    HANG_LEADER,
+                    LONG,
+                    IN_MANUAL),
+            row(
+                    "second-hang-five-voters",
+                    "Five voters; leader killed; then its successor hangs",
+                    withRespite(KILL_LEADER),
+                    HANG_LEADER,
+                    FIVE_VOTERS,
+                    LONG),
+            recurring(
                     "recurring-pauses",
                     "Leader pauses for 1.6 s every 7 s",
                     NOTHING,
-                    e -> e.repeat(7, same -> same.pause(same.findLeader(), 1600)),
-                    RECURRING),
-            row(
+                    7,
+                    e -> e.pause(e.findLeader(), 1600),
+                    LONG,
+                    IN_MANUAL),
+            recurring(
                     "recurring-pauses-one-down",
                     "One server down; another pauses for 1.6 s every 12 s",
                     KILL_FOLLOWER,
-                    e -> e.repeat(12, pauseLeader(1600)),
-                    RECURRING),
-            row(
+                    12,
+                    pauseLeader(1600),
+                    ISOLATES,
+                    LONG),
+            recurring(
                     "recurring-drops",
                     "Network drops for 2 s every 12 s",
                     NOTHING,
-                    e -> e.repeat(12, dropNetwork(2000)),
-                    RECURRING,
-                    ISOLATES),
-            row(
+                    12,
+                    dropNetwork(2000),
+                    ISOLATES,
+                    LONG),
+            recurring(
                     "recurring-drops-five-voters",
                     "Five voters; network drops for 2 s every 12 s",
                     NOTHING,
-                    e -> e.repeat(12, dropNetwork(2000)),
-                    RECURRING,
+                    12,
+                    dropNetwork(2000),
                     FIVE_VOTERS,
-                    ISOLATES),
-            row("network-drop", "Network drops for 5 s", NOTHING, dropNetwork(5000), ISOLATES),
+                    ISOLATES,
+                    LONG),
+            row("network-drop", "Network drops for 5 s", NOTHING, dropNetwork(5000), ISOLATES, IN_MANUAL),
             row(
                     "network-delay",
                     "Delay of 600 ms each way for 20 s",
                     NOTHING,
                     e -> e.delayPackets(600, 20_000),
-                    PROXIES),
+                    PROXIES,
+                    LONG),
             row(
                     "network-loss",
                     "Packet loss of 25 % for 20 s",
                     NOTHING,
                     e -> e.dropPackets(25, 20_000),
-                    SLOW_RECOVERY,
-                    ISOLATES),
+                    ISOLATES,
+                    LONG),
             row(
                     "leader-cannot-send",
                     "Leader cannot send",
                     NOTHING,
                     e -> e.dropPacketsFrom(e.leader()),
-                    SLOW_RECOVERY,
-                    ISOLATES),
+                    ISOLATES,
+                    LONG,
+                    IN_MANUAL),
             row(
                     "leader-cannot-receive",
                     "Leader cannot receive",
                     NOTHING,
                     e -> e.dropPacketsTo(e.leader()),
-                    SLOW_RECOVERY,
-                    ISOLATES),
+                    ISOLATES,
+                    LONG),
             row(
                     "follower-cut-off",
                     "Follower cut off for 5 s",
@@ -131,8 +172,9 @@ record FaultRow(String name, String title, Action before, Action fault, int fsyn
                     e -> e.dropPacketsBetween(e.follower(), e.leader()),
                     ISOLATES),
             slowDisks("fsync-pause", "Fsyncs of 1 s; leader pauses for 1.6 s", 1000, pauseLeader(1600)),
-            slowDisks("fsync-follower-killed", "Fsyncs of 1.8 s; follower killed", 1800, KILL_FOLLOWER),
-            slowDisks("fsync-leader-killed", "Fsyncs of 2.6 s; leader killed", 2600, KILL_LEADER, SLOW_RECOVERY),
+            slowDisks(
+                    "fsync-follower-killed", "Fsyncs of 1.8 s; follower killed", 1800, KILL_FOLLOWER, LONG, IN_MANUAL),
+            slowDisks("fsync-leader-killed", "Fsyncs of 2.6 s; leader killed", 2600, KILL_LEADER, LONG),
             row("disk-leader", "Leader's disk hangs for 15 s", NOTHING, e -> e.hangDisk(e.leader(), 15_000)),
             row("disk-follower", "Follower's disk hangs for 15 s", NOTHING, e -> e.hangDisk(e.follower(), 15_000)),
             row(
@@ -140,49 +182,57 @@ record FaultRow(String name, String title, Action before, Action fault, int fsyn
                     "Image's limits; one server down; leader pauses for 3 s",
                     KILL_FOLLOWER,
                     pauseLeader(3000),
-                    IMAGE_LIMITS),
+                    IMAGE_LIMITS,
+                    ISOLATES),
             slowDisks(
                     "image-fsync",
                     "Image's limits; fsyncs of 1 s; leader killed",
                     1000,
                     KILL_LEADER,
                     IMAGE_LIMITS,
-                    SLOW_RECOVERY),
-            row("mesh-leader-killed", "Service mesh; leader killed", NOTHING, KILL_LEADER, PROXIES),
+                    LONG),
+            row("mesh-leader-killed", "Service mesh; leader killed", NOTHING, KILL_LEADER, PROXIES, CPU_BOUND),
             row(
                     "mesh-leader-cut-off",
                     "Service mesh; leader cut off",
                     NOTHING,
                     e -> e.cutOffBehindProxies(e.leader()),
                     PROXIES,
-                    ISOLATES));
+                    ISOLATES,
+                    LONG));
 
-    private static FaultRow row(String name, String title, Action before, Action fault, Setting... settings) {
-        return new FaultRow(name, title, before, fault, 0, Set.of(settings));
+    private static FaultRow row(String name, String title, Action before, Action fault, Trait... traits) {
+        return new FaultRow(new Scenario(name, title, 0, 0, Set.of(traits)), before, fault);
     }
 
-    private static FaultRow slowDisks(String name, String title, int fsyncMs, Action fault, Setting... settings) {
-        return new FaultRow(name, title, e -> e.delayFsyncs(fsyncMs), fault, fsyncMs, Set.of(settings));
+    private static FaultRow recurring(
+            String name, String title, Action before, int periodSeconds, Action stall, Trait... traits) {
+        return new FaultRow(
+                new Scenario(name, title, 0, periodSeconds, Set.of(traits)),
+                before,
+                e -> e.repeat(periodSeconds, stall));
+    }
+
+    private static FaultRow slowDisks(String name, String title, int fsyncMs, Action fault, Trait... traits) {
+        return new FaultRow(new Scenario(name, title, fsyncMs, 0, Set.of(traits)), e -> e.delayFsyncs(fsyncMs), fault);
+    }
+
+    private static Action withRespite(Action fault) {
+        return e -> {
+            fault.apply(e);
+            Waiting.sleep(RESPITE);
+        };
     }
 
     private static Action pauseLeader(long millis) {
         return e -> e.pause(e.leader(), millis);
     }
 
+    private static Action pauseFollower(long millis) {
+        return e -> e.pause(e.follower(), millis);
+    }
+
     private static Action dropNetwork(long millis) {
         return e -> e.dropPackets(100, millis);
-    }
-
-    boolean has(Setting setting) {
-        return settings.contains(setting);
-    }
-
-    int lockSessionSeconds() {
-        return has(RECURRING) ? 15 : 10;
-    }
-
-    /** The row ends at this time after the start of the fault, even if the ensemble has not recovered. */
-    int limitSeconds() {
-        return has(SLOW_RECOVERY) ? 60 : 45;
     }
 }

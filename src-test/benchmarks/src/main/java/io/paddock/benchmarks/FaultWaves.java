@@ -1,59 +1,56 @@
 package io.paddock.benchmarks;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.paddock.benchmarks.FaultMatrix.Plan;
-import io.paddock.benchmarks.FaultTable.Measure;
+import io.paddock.benchmarks.faultreport.ResultFile;
+import io.paddock.benchmarks.faultreport.RunResult;
+import io.paddock.benchmarks.faultreport.Scenario.Trait;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * The part of the {@link FaultMatrix} that runs inside its namespaces. Rows mostly wait, so many ensembles run at the same time, in waves.
- * All servers of a wave start before its first fault, because starting JVMs would disturb a measurement.
+ * The part of the {@link FaultMatrix} that runs inside its namespaces. Rows mostly wait, so several ensembles run at the same time, in waves.
+ * All servers of a wave start before its first fault, because starting JVMs would disturb a measurement. The ensembles then take turns to
+ * connect their clients and to inject their faults.
  *
  * <p>The main thread owns the waves, and each ensemble has a thread of its own.
  */
 public final class FaultWaves {
 
-    /** Keeps the elections of different ensembles from competing for the CPU. */
-    private static final Duration STAGGER = Duration.ofMillis(700);
+    /** Long enough for most elections, which would otherwise compete with those of the next fault. */
+    private static final Duration FAULT_DISTANCE = Duration.ofMillis(1500);
 
-    /** For both products. Most of the matrix's CPU time goes into starting JVMs. */
-    private static final List<String> CHEAP_JVM = List.of(
-            "-Xms32m",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote");
+    private static final Duration QUIET_SAMPLE = Duration.ofMillis(150);
+    private static final Duration QUIET_LIMIT = Duration.ofSeconds(1);
+    private static final int QUIET_PERCENT = 50;
 
-    private record Run(FaultRow row, Contender product, int number) {}
+    private record Run(FaultRow row, Contender product, RunResult.Id id) {}
 
     private final Plan plan;
     private final Path logs;
-    private final Options options;
-    private final FaultTable table;
-    private final Semaphore starts = new Semaphore(Runtime.getRuntime().availableProcessors());
-    private final AtomicInteger measured = new AtomicInteger();
+    private final Path data;
+    private final ResultFile results;
+    /** More than the cores, because a starting ensemble also waits for its election. */
+    private final Semaphore starts = new Semaphore(Runtime.getRuntime().availableProcessors() + 1);
+
+    /** Guarded by this object. */
+    private long lastFaultNanos = System.nanoTime();
 
     private FaultWaves(Plan plan, Path logs, Path data) {
         this.plan = plan;
         this.logs = logs;
-        List<String> arguments = new ArrayList<>(List.of("--heap", "256m"));
-        CHEAP_JVM.forEach(flag -> arguments.addAll(List.of("--jvm", flag)));
-        options = Options.parse(arguments.toArray(String[]::new), data);
-        table = new FaultTable(plan.rows(), plan.products());
+        this.data = data;
+        results = new ResultFile(plan.results());
     }
 
     /** Takes the directory for logs, the directory for data, and the command line of {@link FaultMatrix}. */
@@ -62,66 +59,79 @@ public final class FaultWaves {
             throw new IllegalStateException(
                     "This class changes the network and needs its own namespaces; run src-test/benchmarks/fault-matrix");
         }
-        Plan plan = Plan.parse(List.of(args).subList(2, args.length));
-        if (plan.products().containsKey(Contender.OTHER)) {
-            System.setProperty(PaddockScript.OTHER, plan.products().get(Contender.OTHER));
-        }
+        Path logs = Path.of(args[0]);
+        Plan plan = Plan.parse(List.of(args).subList(2, args.length), logs);
+        plan.selectOtherDistribution();
         System.setProperty("zookeeper.sasl.client", "false"); // Saves a reverse DNS lookup for each connection.
-        System.exit(new FaultWaves(plan, Path.of(args[0]), Path.of(args[1])).runAll());
+        new FaultWaves(plan, logs, Path.of(args[1])).runAll();
+        System.exit(0);
     }
 
-    private int runAll() throws IOException, InterruptedException {
-        SlowDisk.compile(options);
-        List<FaultRow> longestFirst = new ArrayList<>(plan.rows());
-        longestFirst.sort(Comparator.comparingInt(FaultRow::limitSeconds).reversed());
-        List<Run> runs = new ArrayList<>();
-        for (int number = 1; number <= plan.runs(); number++) {
-            for (FaultRow row : longestFirst) {
+    private void runAll() throws IOException, InterruptedException {
+        SlowDisk.compile(FaultJvms.options(Contender.PADDOCK, data));
+        List<List<Run>> groups = missingRuns();
+        int size = groups.stream().mapToInt(List::size).max().orElse(1);
+        int waves = (int) Math.ceil((double) groups.size() / Math.max(1, plan.parallel() / size));
+        for (int wave = 0; wave < waves; wave++) {
+            // Dealt like cards: a row's runs are in different waves, and each wave ends with its short rows.
+            List<Run> runs = IntStream.iterate(wave, i -> i < groups.size(), i -> i + waves)
+                    .boxed()
+                    .flatMap(i -> groups.get(i).stream())
+                    .toList();
+            print("Wave " + (wave + 1) + " of " + waves + ": starting " + runs.size() + " ensembles");
+            runWave(runs);
+        }
+    }
+
+    /**
+     * Long rows come first. CPU-bound rows come last, when few servers are left. A group has one run of each product, so that the products
+     * meet the same conditions.
+     */
+    private List<List<Run>> missingRuns() throws IOException {
+        List<RunResult.Id> missing = plan.table().missingRuns();
+        List<FaultRow> rows = new ArrayList<>(plan.rows());
+        rows.sort(Comparator.comparing((FaultRow row) -> !row.scenario().has(Trait.LONG))
+                .thenComparing(row -> row.scenario().has(Trait.CPU_BOUND)));
+        List<List<Run>> groups = new ArrayList<>();
+        for (FaultRow row : rows) {
+            for (int number = 1; number <= plan.runs(); number++) {
+                List<Run> group = new ArrayList<>();
                 for (Contender product : plan.products().keySet()) {
-                    runs.add(new Run(row, product, number));
+                    var id = new RunResult.Id(
+                            row.scenario().name(), plan.products().get(product), number);
+                    if (missing.contains(id)) {
+                        group.add(new Run(row, product, id));
+                    }
                 }
+                Collections.rotate(group, number); // The products take turns to go first.
+                groups.add(group);
             }
         }
-        for (int from = 0; from < runs.size(); from += plan.parallel()) {
-            int to = Math.min(runs.size(), from + plan.parallel());
-            System.out.printf(
-                    "%tT Starting ensembles %d to %d of %d%n",
-                    LocalTime.now(ZoneId.systemDefault()), from + 1, to, runs.size());
-            runWave(runs.subList(from, to));
-        }
-        System.out.println("\n" + table.markdown() + "\n");
-        boolean worse = printComparison();
-        if (measured.get() < runs.size()) {
-            System.out.println(runs.size() - measured.get()
-                    + " runs could not be measured. See FAILED above, and try a lower --parallel.");
-            return 2;
-        }
-        return worse ? 1 : 0;
+        groups.removeIf(List::isEmpty);
+        return groups;
     }
 
     private void runWave(List<Run> wave) throws InterruptedException {
-        Phaser phases = new Phaser(wave.size() + 1);
+        Phaser started = new Phaser(wave.size() + 1);
         List<Thread> threads = new ArrayList<>();
         for (Run run : wave) {
-            Duration delay = STAGGER.multipliedBy(threads.size());
+            Duration delay = plan.stagger().multipliedBy(threads.size());
             Thread thread =
-                    new Thread(() -> measure(run, phases, delay), run.row().name());
+                    new Thread(() -> measure(run, started, delay), run.id().row());
             threads.add(thread);
             thread.start();
         }
-        phases.arriveAndAwaitAdvance();
-        phases.arriveAndAwaitAdvance();
-        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        system.getCpuLoad(); // The next call covers the time since this one.
+        started.arriveAndAwaitAdvance();
+        print("The servers have started");
         for (Thread thread : threads) {
             thread.join();
         }
-        System.out.printf("The machine's CPUs were %.0f %% busy during these faults%n", 100 * system.getCpuLoad());
     }
 
-    private void measure(Run run, Phaser phases, Duration delay) {
-        String name = run.row().name() + ", " + plan.products().get(run.product()) + ", run " + run.number();
-        Path ownLogs = logs.resolve(run.row().name() + "-" + run.product() + "-" + run.number());
+    private void measure(Run run, Phaser started, Duration delay) {
+        Path ownLogs = logs.resolve(
+                run.id().row() + "-" + run.product() + "-" + run.id().number());
+        Options options = FaultJvms.options(run.product(), data);
         try (FaultedEnsemble ensemble = new FaultedEnsemble(run.row(), run.product(), options, ownLogs)) {
             starts.acquire();
             try {
@@ -129,33 +139,32 @@ public final class FaultWaves {
             } finally {
                 starts.release();
             }
-            phases.arriveAndAwaitAdvance();
-            Waiting.sleep(delay.dividedBy(2));
-            ensemble.prepare();
-            phases.arriveAndAwaitAdvance();
+            started.arriveAndAwaitAdvance();
             Waiting.sleep(delay);
-            LocalTime faultTime = LocalTime.now(ZoneId.systemDefault());
-            Map<Measure, Double> results = ensemble.measure();
-            table.add(run.row(), run.product(), results);
-            measured.incrementAndGet();
-            System.out.println(String.format("%tT %s: %s", faultTime, name, FaultTable.describe(results)));
+            ensemble.prepare();
+            awaitQuietMoment();
+            RunResult result = new RunResult(run.id(), ensemble.measure());
+            results.append(result);
+            print(result.toString());
         } catch (IOException | InterruptedException | KeeperException e) {
-            System.out.println("FAILED " + name + ": " + e + "; logs in " + ownLogs);
+            print("FAILED " + run.id() + ": " + e + "; logs in " + ownLogs);
         } finally {
-            phases.arriveAndDeregister();
+            started.arriveAndDeregister();
         }
     }
 
-    /** Judges this build, or the other distribution if this build has not run. Returns true if a cell is worse. */
-    private boolean printComparison() {
-        Contender judged = plan.products().containsKey(Contender.PADDOCK) ? Contender.PADDOCK : Contender.OTHER;
-        if (!plan.products().keySet().containsAll(List.of(Contender.APACHE, judged))) {
-            return false;
-        }
-        List<String> worse = table.worseThanZooKeeper(judged);
-        System.out.println("Cells in which " + plan.products().get(judged)
-                + " is worse than ZooKeeper beyond the noise: " + worse.size());
-        worse.forEach(cell -> System.out.println("- " + cell));
-        return !worse.isEmpty();
+    /** On a machine that stays busy the run starts anyway, and its result shows the load. */
+    private synchronized void awaitQuietMoment() {
+        Waiting.sleep(FAULT_DISTANCE.minusNanos(System.nanoTime() - lastFaultNanos));
+        Waiting.until(QUIET_LIMIT, () -> {
+            CpuTime before = CpuTime.now();
+            Waiting.sleep(QUIET_SAMPLE);
+            return before.busyPercentSince() < QUIET_PERCENT;
+        });
+        lastFaultNanos = System.nanoTime();
+    }
+
+    private static void print(String message) {
+        System.out.println(String.format("%tT %s", LocalTime.now(ZoneId.systemDefault()), message));
     }
 }

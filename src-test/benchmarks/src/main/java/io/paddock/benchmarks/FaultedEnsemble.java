@@ -1,8 +1,8 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.FaultRow.Setting;
-import io.paddock.benchmarks.FaultTable.Measure;
 import io.paddock.benchmarks.ObservedSession.OfZooKeeper;
+import io.paddock.benchmarks.faultreport.Measure;
+import io.paddock.benchmarks.faultreport.Scenario.Trait;
 import io.paddock.testsupport.network.NamespaceNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,9 +21,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
  */
 final class FaultedEnsemble implements AutoCloseable {
 
-    private static final Duration SETUP_LIMIT = Duration.ofMinutes(2);
+    private static final Duration SETUP_LIMIT = Duration.ofMinutes(1);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration WARM_UP = Duration.ofSeconds(3);
+    private static final Duration ROW_LIMIT = Duration.ofSeconds(45);
     private static final Duration STUCK = Duration.ofSeconds(20);
     private static final Duration FOREVER = Duration.ofDays(1);
     private static final int CREATE_ATTEMPTS = 10;
@@ -31,7 +31,7 @@ final class FaultedEnsemble implements AutoCloseable {
     private final FaultRow row;
     private final NamespaceNetwork network;
     private final BenchedEnsemble ensemble;
-    private final LightLoad load;
+    private final FaultLoad load;
     private final Path logs;
 
     private OfZooKeeper lockHolder;
@@ -42,21 +42,23 @@ final class FaultedEnsemble implements AutoCloseable {
     FaultedEnsemble(FaultRow row, Contender product, Options options, Path logs) throws IOException {
         this.row = row;
         this.logs = logs;
-        int voters = row.has(Setting.FIVE_VOTERS) ? 5 : 3;
+        int voters = row.scenario().voters();
         network = new NamespaceNetwork(voters);
-        ensemble = new BenchedEnsemble(product, options, voters, network, row.has(Setting.PROXIES));
-        if (row.has(Setting.IMAGE_LIMITS)) {
+        ensemble = new BenchedEnsemble(
+                product, options, voters, network, row.scenario().has(Trait.PROXIES));
+        if (row.scenario().has(Trait.IMAGE_LIMITS)) {
             ensemble.config("initLimit", "5");
             ensemble.config("syncLimit", "2");
         }
         for (BenchedServer server : ensemble.members()) {
-            server.environment("ZOO_CLASS_ARCHIVE", "off").environment("JMXDISABLE", "true");
+            server.environment("JMXDISABLE", "true");
             SlowDisk.attach(server, options);
         }
-        load = new LightLoad(ensemble.members());
+        load = new FaultLoad(ensemble.members());
     }
 
-    void start() throws IOException {
+    /** Also sends the first requests, because they load many classes. */
+    void start() throws IOException, InterruptedException, KeeperException {
         for (BenchedServer server : ensemble.members()) {
             server.launch();
         }
@@ -69,19 +71,25 @@ final class FaultedEnsemble implements AutoCloseable {
                 throw new IOException("Server " + server.sid() + " has exited at its start");
             }
         }
+        for (BenchedServer server : ensemble.members()) {
+            OfZooKeeper session = ObservedSession.openZooKeeper(server, List.of(server), 30_000, connected -> {});
+            try {
+                create(session, ObservedClient.PATH, CreateMode.PERSISTENT);
+            } finally {
+                session.close();
+            }
+        }
     }
 
     /** Takes the lock, starts the load, and applies the part of the row that precedes the measurement. */
     void prepare() throws IOException, InterruptedException, KeeperException {
         findLeader();
         lockHolder = ObservedSession.openZooKeeper(
-                leader, ensemble.members(), 1000 * row.lockSessionSeconds(), connected -> {});
-        create(ObservedClient.PATH, CreateMode.PERSISTENT);
-        create(LightLoad.LOCK, CreateMode.EPHEMERAL);
-        load.connect();
+                leader, ensemble.members(), 1000 * row.scenario().lockSessionSeconds(), connected -> {});
+        create(lockHolder, FaultLoad.LOCK, CreateMode.EPHEMERAL);
         long connectedNanos = System.nanoTime();
+        load.connect();
         Waiting.require("a response to each client", SETUP_LIMIT, () -> load.allServedSince(connectedNanos));
-        Waiting.sleep(WARM_UP);
         row.before().apply(this);
         long faultNanos = System.nanoTime();
         Waiting.until(
@@ -89,10 +97,11 @@ final class FaultedEnsemble implements AutoCloseable {
     }
 
     /** Repeats the request, because the start of a wave can overload the machine and cause an election. */
-    private void create(String path, CreateMode mode) throws InterruptedException, KeeperException {
+    private static void create(OfZooKeeper session, String path, CreateMode mode)
+            throws InterruptedException, KeeperException {
         for (int attempt = 1; ; attempt++) {
             try {
-                lockHolder.zk().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
+                session.zk().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
                 return;
             } catch (KeeperException.NodeExistsException createdByEarlierAttempt) {
                 return;
@@ -108,13 +117,13 @@ final class FaultedEnsemble implements AutoCloseable {
     Map<Measure, Double> measure() throws IOException, InterruptedException, KeeperException {
         findLeader();
         long firstEpoch = epoch();
-        if (lockHolder.zk().exists(LightLoad.LOCK, false) == null) { // The request also renews the session.
+        if (lockHolder.zk().exists(FaultLoad.LOCK, false) == null) { // The request also renews the session.
             throw new IOException("The lock was lost before the fault");
         }
         lockHolder.abandon();
+        CpuTime cpu = CpuTime.now();
         load.startMeasuring();
-        deadlineNanos =
-                System.nanoTime() + Duration.ofSeconds(row.limitSeconds()).toNanos();
+        deadlineNanos = System.nanoTime() + ROW_LIMIT.toNanos();
         row.fault().apply(this);
 
         Waiting.until(timeLeft(), load::isLockFree);
@@ -122,6 +131,7 @@ final class FaultedEnsemble implements AutoCloseable {
         boolean settled = Waiting.until(timeLeft(), () -> load.allServedSince(freedNanos));
         Map<Measure, Double> results = load.results(settled ? FOREVER : STUCK);
         results.put(Measure.ELECTIONS, (double) (epoch() - firstEpoch));
+        results.put(Measure.CPU, cpu.busyPercentSince());
         return results;
     }
 
@@ -165,7 +175,10 @@ final class FaultedEnsemble implements AutoCloseable {
     }
 
     BenchedServer follower() {
-        return others(leader).get(0);
+        return others(leader).stream()
+                .filter(BenchedServer::isAlive)
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<BenchedServer> others(BenchedServer server) {
@@ -174,8 +187,13 @@ final class FaultedEnsemble implements AutoCloseable {
                 .toList();
     }
 
+    void signal(BenchedServer server, String name) throws IOException {
+        server.signal(name);
+        load.probe();
+    }
+
     void pause(BenchedServer server, long millis) throws IOException {
-        server.signal("STOP");
+        signal(server, "STOP");
         Waiting.sleep(Duration.ofMillis(millis));
         server.signal("CONT");
     }
@@ -188,12 +206,14 @@ final class FaultedEnsemble implements AutoCloseable {
 
     void hangDisk(BenchedServer server, long millis) throws IOException {
         SlowDisk.setDelay(server, FOREVER);
+        load.probe();
         Waiting.sleep(Duration.ofMillis(millis));
         SlowDisk.setDelay(server, Duration.ZERO);
     }
 
     void dropPackets(int percent, long millis) throws IOException {
         network.dropPackets(percent);
+        load.probe();
         healAfter(millis);
     }
 
@@ -205,17 +225,20 @@ final class FaultedEnsemble implements AutoCloseable {
         for (BenchedServer other : others(server)) {
             network.silence(server.sid(), other.sid());
         }
+        load.probe();
     }
 
     void dropPacketsTo(BenchedServer server) throws IOException {
         for (BenchedServer other : others(server)) {
             network.silence(other.sid(), server.sid());
         }
+        load.probe();
     }
 
     void dropPacketsBetween(BenchedServer one, BenchedServer other) throws IOException {
         network.silence(one.sid(), other.sid());
         network.silence(other.sid(), one.sid());
+        load.probe();
     }
 
     void healAfter(long millis) throws IOException {
@@ -223,16 +246,18 @@ final class FaultedEnsemble implements AutoCloseable {
         network.heal();
     }
 
-    /** Needs {@link Setting#PROXIES}. */
+    /** Needs {@link Trait#PROXIES}. */
     void delayPackets(long eachWayMillis, long millis) {
         ensemble.setRoundTrip(Duration.ofMillis(2 * eachWayMillis));
+        load.probe();
         Waiting.sleep(Duration.ofMillis(millis));
         ensemble.setRoundTrip(Duration.ZERO);
     }
 
-    /** Needs {@link Setting#PROXIES}. The proxies still accept connections from and to the server, but forward nothing. */
+    /** Needs {@link Trait#PROXIES}. The proxies still accept connections from and to the server, but forward nothing. */
     void cutOffBehindProxies(BenchedServer server) {
         ensemble.cutOff(server, FOREVER);
+        load.probe();
     }
 
     /** Repeats the stall until the lock is free. */
