@@ -19,15 +19,13 @@ public final class ElectionBackoff {
     private static final long PAUSE_MS_MIN = 20;
     /** For one that was elected and got no quorum: longer than the others need to elect somebody else meanwhile. */
     private static final long ELECTED_PAUSE_MS_MIN = 320;
-
-    private static final long PAUSE_MS_MAX = 2_000;
     /** Even half of it outlasts the pauses of the other servers, so that they meet without this one. */
-    private static final long ELECTED_PAUSE_MS_MAX = 6_000;
+    private static final long ELECTED_PAUSE_MS_MAX = 2_000;
     /** Shorter than the time for which an election waits for a better vote. */
     private static final long NEEDED_PAUSE_MS_MAX = 150;
     /** In units of {@link ZabOptions#joinSilenceMs}. It outlasts a voter that waits briefly for this server. */
     private static final int UNREACHED_PAUSE_SILENCES = 4;
-    /** In a row: from here on an attempt is a single dial, and the pause after a quick failure a third of a second or more. */
+    /** After this many failures in a row, the pause stops growing, and an attempt ends with its first connection. */
     private static final int FAILURES_OFTEN = 5;
 
     private final Self self;
@@ -35,8 +33,8 @@ public final class ElectionBackoff {
     private final Random random;
     /** Failures in a row. */
     private int failures;
-    /** How often this server was elected in vain since it last served. */
-    private long failuresAsLeader;
+    /** Whether this server was elected in vain since it last served. */
+    private boolean electedInVain;
 
     private long lookingSinceMs;
     private long lookAtMs;
@@ -55,15 +53,15 @@ public final class ElectionBackoff {
 
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {
         if (next instanceof Looking looking) {
-            failures = looking.failed() ? Math.min(failures + 1, 8) : 0;
-            failuresAsLeader += last instanceof Establishing ? 1 : 0;
+            failures = looking.failed() ? Math.min(failures + 1, FAILURES_OFTEN) : 0;
+            electedInVain |= last instanceof Establishing;
             long pauseMs = pauseMsAfter(last, nowMs);
             lookingSinceMs = nowMs;
             lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
             abstainUntilMs = nowMs + abstentionMsAfter(last, nowMs);
         } else if (next.serves()) {
             failures = 0;
-            failuresAsLeader = 0;
+            electedInVain = false;
         }
     }
 
@@ -79,7 +77,7 @@ public final class ElectionBackoff {
     }
 
     public boolean wasElectedInVain() {
-        return failuresAsLeader > 0;
+        return electedInVain;
     }
 
     private boolean othersCanElect() {
@@ -109,11 +107,10 @@ public final class ElectionBackoff {
 
     private long pauseMsAfter(EnsembleRole failed, long nowMs) {
         if (failed instanceof Establishing) {
-            long limitMs = Math.min(ELECTED_PAUSE_MS_MAX, PAUSE_MS_MAX * failuresAsLeader);
-            return Math.min(limitMs, ELECTED_PAUSE_MS_MIN << failures);
+            return Math.min(ELECTED_PAUSE_MS_MAX, ELECTED_PAUSE_MS_MIN << failures);
         } else if (failed instanceof Discovering discovering && discovering.hasTakenLong(nowMs)) {
             return PAUSE_MS_MIN; // The attempt itself limits the rate, and the next election may need this vote.
         }
-        return Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN << failures);
+        return PAUSE_MS_MIN << failures;
     }
 }
