@@ -47,6 +47,79 @@ class BareQuorumScenarioTest {
         requireServiceWithServer1(2);
     }
 
+    /** No voter is looking, so only the silence shows that the leader hangs. */
+    @Test
+    void votersThatAllSynchronizeWithAHungLeaderElectAnother() {
+        stage.simulation().world().network().lengthen(20);
+        stage.boot(1);
+        elect3With2();
+        awaitSynchronizationOf2();
+        stage.peer(3).storage().hangUntil(stage.nowMs() + 60_000);
+        stage.pass(500);
+        assertThat(stage.peer(1).replicaRole()).isInstanceOf(Synchronizing.class);
+        assertThat(stage.peer(2).replicaRole()).isInstanceOf(Synchronizing.class);
+        stage.peer(3).pause(60_000);
+        requireServiceWithServer1(2);
+    }
+
+    /** The follower leaves only together with a quorum, so the joining voter must not wait until the follower is looking. */
+    @Test
+    void aFollowerAndAJoiningVoterReplaceAHungLeader() {
+        stage.boot(1, 3);
+        stage.leaderOf(1, 3);
+        stage.boot(2);
+        awaitSynchronizationOf2();
+        stage.peer(2).storage().hangUntil(stage.nowMs() + 2_100);
+        stage.pass(2_000); // The last vote of server 2 becomes too old to count.
+        assertThat(stage.peer(2).replicaRole()).isInstanceOf(Synchronizing.class);
+        stage.peer(3).pause(60_000);
+        requireServiceWithServer1(2);
+    }
+
+    @Test
+    void aVoterWaitsForASlowSynchronizationWithAnEstablishedLeader() {
+        stage.boot(1, 3);
+        stage.leaderOf(1, 3);
+        stage.boot(2);
+        awaitSynchronizationOf2();
+        EnsembleRole synchronizing = stage.peer(2).replicaRole();
+        stage.simulation().world().network().cut(3, 2);
+        stage.pass(9_000);
+        assertThat(stage.peer(2).replicaRole()).isSameAs(synchronizing);
+    }
+
+    /** The leader sends nothing while it waits for a promise, so it does not notice that the connection is dead. */
+    @Test
+    void aLeaderDoesNotWaitOnTheOldConnectionOfARestartedVoter() {
+        elect3With2();
+        stage.peer(2).storage().hangUntil(stage.nowMs() + 600);
+        stage.pass(500);
+        assertThat(stage.peer(3).acceptedEpochOnDisk()).isEqualTo(1);
+        assertThat(stage.peer(2).replicaRole()).isInstanceOf(Discovering.class);
+        stage.peer(2).vanish();
+        stage.boot(2);
+        stage.pass(ELECTION_MS);
+        assertThat(stage.peer(2).serves()).as(stage.simulation().trace().tail()).isTrue();
+    }
+
+    /** Each new election connection repeats the sender's last vote. */
+    @Test
+    void oldVotesOfAVoterThatMakesProgressDoNotEndALeadership() {
+        Stranger voter = stage.stranger(2);
+        stage.boot(3);
+        stage.await("server 3 is elected", stage.peer(3)::listens);
+        EnsembleRole elected = stage.peer(3).replicaRole();
+        voter.awaitsEpochOf(stage, 3, 0);
+        stage.pass(1_500);
+        voter.looks(3, 0, 0);
+        stage.pass(300);
+        voter.promises(0, 0);
+        stage.pass(300);
+        voter.looks(3, 0, 0);
+        stage.pass(300);
+        assertThat(stage.peer(3).replicaRole()).isSameAs(elected);
+    }
+
     @Test
     void aLeaderIsEstablishedAlthoughEveryEpochWriteTakesSeconds() {
         stage.boot(1, 2, 3);

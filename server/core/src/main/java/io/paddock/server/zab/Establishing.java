@@ -122,7 +122,7 @@ public final class Establishing implements EnsembleRole {
         if (learner == null) {
             return this;
         }
-        learner.heard(nowMs);
+        heard(learner, nowMs);
         switch (learner.phase()) {
             case UNIDENTIFIED -> {
                 learners.identify(learner, packet, effects);
@@ -159,10 +159,16 @@ public final class Establishing implements EnsembleRole {
     public EnsembleRole onPartMoved(long link, long nowMs) {
         Learner learner = learners.of(link);
         if (learner != null) {
-            learner.heard(nowMs);
+            heard(learner, nowMs);
             moved(learner, nowMs);
         }
         return this;
+    }
+
+    /** The connection is alive, so the votes that arrived from this learner meanwhile were old. */
+    private void heard(Learner learner, long nowMs) {
+        learner.heard(nowMs);
+        lookingVoters.onCame(learner.sid());
     }
 
     private void moved(Learner learner, long nowMs) {
@@ -305,11 +311,9 @@ public final class Establishing implements EnsembleRole {
         if (vote.zxid() == -1) {
             promises.onDataLost(sid);
         }
-        if (!isHere(sid)) {
-            // A voter that has not connected within a tick has failed since the election.
-            boolean overdue = nowMs - electedMs > self.options().joinSilenceMs();
-            lookingVoters.onLookingHeard(sid, overdue && vote.zxid() != -1 ? notHere() : absent, nowMs);
-        }
+        // A voter that has not connected within a tick has failed since the election.
+        boolean overdue = nowMs - electedMs > self.options().joinSilenceMs();
+        lookingVoters.onLookingHeard(sid, overdue && vote.zxid() != -1 ? notHere() : absent, nowMs);
     }
 
     @Override

@@ -232,6 +232,9 @@ public final class Synchronizing implements EnsembleRole, Joining {
     /** A long DIFF is written as slowly as a snapshot. */
     @Override
     public EnsembleRole onLogSynced(long nowMs, EnsembleEffects effects) {
+        if (progress == Progress.WRITING_PART) {
+            lastHeardMs = nowMs; // The leader has been waiting for this server.
+        }
         askIfPartIsWritten(effects);
         return onDiskMoved(nowMs);
     }

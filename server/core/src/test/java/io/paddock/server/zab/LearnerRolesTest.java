@@ -423,6 +423,19 @@ class LearnerRolesTest {
     }
 
     @Test
+    void theTimeToWriteAPartOfTheLogIsNoSilenceOfTheLeader() {
+        discover();
+        receive(QuorumPacket.of(PacketType.LEADER_INFO, z("2.0"), new LeaderInfo(true, null).toBytes()));
+        persisted(2, 1);
+        receive(PacketType.LOG_PART, "1.3");
+        receive(Zab.proposal(z("1.4")));
+        receive(PacketType.LOG_PART_END, "0.0");
+        history.onLogSynced(z("1.4"));
+        role = role.onLogSynced(1_500, world);
+        assertThat(((Joining) role).waitingSinceMs()).isEqualTo(1_500);
+    }
+
+    @Test
     void whileItSavesItAnswersPingsOfALeaderThatTakesThemAsLongAsItsDiskMoves() {
         discover();
         receive(QuorumPacket.of(PacketType.LEADER_INFO, z("2.0"), new LeaderInfo(true, null).toBytes()));

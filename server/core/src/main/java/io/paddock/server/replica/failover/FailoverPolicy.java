@@ -3,7 +3,6 @@ package io.paddock.server.replica.failover;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.LeaderContact;
 import io.paddock.server.election.Notification;
-import io.paddock.server.election.PeerState;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
@@ -148,28 +147,30 @@ public final class FailoverPolicy {
 
     /** The looking voters may need this server for a quorum, so it must not wait for a leader that they have abandoned (hazard H17). */
     private Looking tryLeave(Joining role, long nowMs) {
-        if (role.waitingSinceMs() == Joining.NOT_WAITING) {
+        if (role.waitingSinceMs() == Joining.NOT_WAITING
+                || !self.voter()
+                || self.history().blank()) {
             return null;
         }
         long leader = role.master().leader();
-        if (role instanceof Discovering discovering && discovering.counts()) {
-            // A leader first waits for a quorum, and then writes the epoch.
-            if (joinsBriefly && nowMs - 2 * options.joinSilenceMs() - electionMs() >= discovering.linkedMs()) {
-                return new Looking("discovery with " + role.master() + " timed out", true, leader);
-            } else if (leavesNoQuorum(attempt.sinceElection())) {
-                return new Looking(role.master() + " has no quorum: " + attempt.sinceElection(), true);
-            }
+        // A new leader is silent while it waits for a quorum, and while the epoch is written.
+        if (joinsBriefly && nowMs - 2 * options.joinSilenceMs() - electionMs() >= briefWaitSinceMs(role)) {
+            String phase = role instanceof Discovering ? "discovery" : "synchronization";
+            return new Looking(phase + " with " + role.master() + " timed out", true, leader);
         }
-        // A leader that this server has left before has turned out to be alive.
-        boolean isPatient = leader == silentLeader && !joinsBriefly;
         LookingVoters looking = attempt.duringSilence(role);
         boolean isAbandoned = nowMs - role.waitingSinceMs() > options.joinSilenceMs()
-                && (looking.includes(leader) || (!isPatient && leavesNoQuorum(looking)));
+                && (looking.includes(leader) || looking.leaveNoQuorum(sid -> sid == self.sid()));
         return isAbandoned ? new Looking("leader " + leader + " is silent, and " + looking, true, leader) : null;
     }
 
-    private boolean leavesNoQuorum(LookingVoters looking) {
-        return looking.leaveNoQuorum(sid -> sid == self.sid());
+    /** An established leader may take long to read its log for this server. If it hangs, its followers report that. */
+    private long briefWaitSinceMs(Joining role) {
+        if (role instanceof Discovering discovering) {
+            return discovering.linkedMs();
+        }
+        boolean isNewLeader = election.vote().peerEpoch() < self.history().acceptedEpoch();
+        return isNewLeader && !role.leaderMayBeSilent() ? role.waitingSinceMs() : Joining.NOT_WAITING;
     }
 
     /** Whether a server that holds its clients, and has no leader with a quorum, should close their connections now. */
@@ -198,8 +199,8 @@ public final class FailoverPolicy {
     public void onNotification(EnsembleRole role, long from, Notification said, long nowMs) {
         probe.onNotification(from, said, nowMs);
         sawElection |= probe.isQuorumElecting(nowMs);
-        if (said.state() == PeerState.LOOKING && role instanceof Joining joining) {
-            attempt.onLookingHeard(joining, from, said.vote().zxid() != -1, election.absent(), nowMs);
+        if (role instanceof Joining joining) {
+            attempt.onNotification(joining, from, said, election.absent(), nowMs);
         } else if (said.contact().isSuspicion() && role.serves() && suspicion == null) {
             probe.tell(from);
         }
@@ -235,7 +236,7 @@ public final class FailoverPolicy {
             Set<Long> absent = election.absent();
             joinsBriefly = (silentLeader == Looking.NOBODY || (leader == silentLeader && waitedInFull))
                     && self.quorums().isQuorum(voter -> voter != leader && !absent.contains(voter));
-            attempt = new JoinAttempt(self, leader, nowMs);
+            attempt = new JoinAttempt(self, leader, leader == silentLeader && !joinsBriefly, nowMs);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.paddock.server.replica.failover;
 
+import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
 import io.paddock.server.zab.Joining;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.LookingVoters;
@@ -7,44 +9,42 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a server hears from looking voters while it joins a leader (hazard H17). A timeout alone proves nothing, because a leader may be slow. But a
- * looking voter follows a live leader at once.
+ * Collects the voters that want another leader while this server waits for the leader that it joins (hazard H17). A timeout alone proves nothing,
+ * because a leader may be slow. But a looking voter follows a live leader at once, and a follower gets its heartbeats.
  *
  * <p>Owned by the replica thread.
  */
 final class JoinAttempt {
     private final Self self;
     private final long leader;
-    private final LookingVoters sinceElection;
+    private final boolean isLeaderSlow;
     private LookingVoters sinceLastPacket;
     private long lastPacketMs;
 
-    JoinAttempt(Self self, long leader, long nowMs) {
+    /** @param isLeaderSlow whether the leader has turned out to be alive after a silence. Otherwise a silent leader counts as absent. */
+    JoinAttempt(Self self, long leader, boolean isLeaderSlow, long nowMs) {
         this.self = self;
         this.leader = leader;
-        this.sinceElection = new LookingVoters(self.quorums(), nowMs);
+        this.isLeaderSlow = isLeaderSlow;
         this.sinceLastPacket = new LookingVoters(self.quorums(), nowMs);
         this.lastPacketMs = nowMs;
     }
 
-    void onLookingHeard(Joining role, long sid, boolean hasData, Set<Long> absent, long nowMs) {
-        sinceElection.onLookingHeard(sid, absent, nowMs);
+    void onNotification(Joining role, long sid, Notification said, Set<Long> absent, long nowMs) {
         boolean isEvidence =
                 role.waitingSinceMs() != Joining.NOT_WAITING && (sid == leader || !role.leaderMayBeSilent());
-        // Only voters with data can elect another leader.
-        if (isEvidence && hasData && self.voter() && !self.history().blank()) {
+        boolean followsAnother =
+                said.state() != PeerState.LOOKING && said.vote().leader() != leader;
+        if (isEvidence && VoterProbe.wantsElection(said) && !followsAnother) {
             Set<Long> silent = new TreeSet<>(absent);
-            silent.add(leader);
+            if (!isLeaderSlow) {
+                silent.add(leader);
+            }
             duringSilence(role).onLookingHeard(sid, silent, nowMs);
         }
     }
 
-    /** The voters that have kept looking since the election. */
-    LookingVoters sinceElection() {
-        return sinceElection;
-    }
-
-    /** The voters that have kept looking since the leader's last packet. The leader counts as absent. */
+    /** The voters that have kept asking for an election since the leader's last packet. */
     LookingVoters duringSilence(Joining role) {
         if (role.waitingSinceMs() != lastPacketMs) {
             lastPacketMs = role.waitingSinceMs();

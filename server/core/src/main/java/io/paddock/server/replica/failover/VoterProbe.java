@@ -140,9 +140,8 @@ public final class VoterProbe {
 
     /** Whether this server reaches a quorum over new connections, whose voters are looking or ready to leave the leader. */
     boolean canElect(long nowMs) {
-        LongPredicate takesPart = voter -> voter == self.sid()
-                || (said(voter, nowMs, said -> votes(said) || said.contact() == LeaderContact.READY_TO_LEAVE)
-                        && cameOverNewConnection(voter));
+        LongPredicate takesPart = voter ->
+                voter == self.sid() || (said(voter, nowMs, VoterProbe::wantsElection) && cameOverNewConnection(voter));
         return self.oracle()
                 .deciders(self.quorums(), voter -> said(voter, nowMs, said -> true))
                 .isQuorum(takesPart);
@@ -151,6 +150,11 @@ public final class VoterProbe {
     /** Voters send no votes to an observer unless it asks, so it may see only the part of an election after the vote. */
     boolean isQuorumElecting(long nowMs) {
         return self.quorums().isQuorum(voter -> voter == self.sid() || said(voter, nowMs, VoterProbe::elects));
+    }
+
+    /** Whether the sender has data, and is looking or would leave its leader together with a quorum. */
+    static boolean wantsElection(Notification said) {
+        return votes(said) || said.contact() == LeaderContact.READY_TO_LEAVE;
     }
 
     private static boolean elects(Notification said) {

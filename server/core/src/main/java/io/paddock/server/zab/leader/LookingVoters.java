@@ -95,11 +95,11 @@ public final class LookingVoters {
     /**
      * Whether no quorum is left without the voters that look elsewhere or are absent.
      *
-     * @param came voters that have come, or need not come
+     * @param came voters that have come, or need not come. One that keeps looking has left again, although its connection may still look open.
      */
     public boolean leaveNoQuorum(LongPredicate came) {
         return !looking.isEmpty()
-                && !quorums.isQuorum(sid -> came.test(sid) || (!looking.contains(sid) && !absent.contains(sid)));
+                && !quorums.isQuorum(sid -> !looking.contains(sid) && (came.test(sid) || !absent.contains(sid)));
     }
 
     @Override
