@@ -4,6 +4,7 @@ import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.leader.LookingVoters;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.LeaderInfo;
@@ -21,10 +22,7 @@ import io.paddock.server.zab.wire.QuorumPacket;
 public final class Discovering implements EnsembleRole, Joining {
 
     private static final long REDIAL_MS = 100;
-    private static final int DIALS_MAX = 10;
-    /** On a long line a refusal takes its time too: after so long these many are enough. */
-    private static final long DIALLING_MS_MAX = 1_000;
-
+    /** On a high-latency network, a single refusal can use up the time for dialling. */
     private static final int DIALS_MIN = 3;
     /** So many links that end before the leader has spoken are no reason to look for another one. */
     private static final int MUTE_LINKS_MAX = 4;
@@ -143,9 +141,9 @@ public final class Discovering implements EnsembleRole, Joining {
         return nowMs >= giveUpMs;
     }
 
-    /** Whether this attempt has used up its dials, or the time for them. */
+    /** Whether the next dial would come later than an elected leader expects its voters. */
     public boolean hasTakenLong(long nowMs) {
-        return dials == DIALS_MAX || nowMs - begunMs >= DIALLING_MS_MAX;
+        return LookingVoters.isLate(begunMs, nowMs + REDIAL_MS);
     }
 
     @Override
@@ -268,7 +266,7 @@ public final class Discovering implements EnsembleRole, Joining {
     }
 
     /** What it has promised binds a server whose promises are counted, and no other. */
-    public boolean counts() {
+    private boolean counts() {
         return self.voter() && !self.history().blank();
     }
 

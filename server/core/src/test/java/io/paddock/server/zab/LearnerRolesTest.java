@@ -66,7 +66,7 @@ class LearnerRolesTest {
     }
 
     @ParameterizedTest(name = "a refusal takes {0} ms")
-    @CsvSource({"0, 10", "150, 5"})
+    @CsvSource({"0, 11", "150, 5"})
     void aLeaderThatRefusesIsDialledForAboutASecond(long refusalMs, int dials) {
         role = new Discovering(Zab.self(1, 3, history), Master.leading(3), 1, false, 0, world);
         for (long nowMs = refusalMs; role instanceof Discovering; nowMs += 100 + refusalMs) {
