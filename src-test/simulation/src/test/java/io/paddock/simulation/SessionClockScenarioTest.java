@@ -44,6 +44,17 @@ class SessionClockScenarioTest {
     }
 
     @Test
+    void aFormerLeaderDoesNotRenewASessionWithActivityFromBeforeItsPause() {
+        open(1, 2, 3);
+        stage.await("the client has moved", Probe.resume(client, stage.peer(3), TIMEOUT_MS)::isOpen);
+        touchAt(3);
+        stage.pass(1);
+        stage.peer(3).pause(4_500);
+        stage.pass(TIMEOUT_MS + 2_000);
+        assertThat(isOpen()).isFalse();
+    }
+
+    @Test
     void aDeadLocalSessionExpiresAlthoughItsServerKeepsRejoining() {
         stage.simulation().world().workload().useSessionScope(SessionScope.LOCAL);
         open(1, 2, 3);

@@ -200,12 +200,17 @@ public final class Attachments {
         }
     }
 
-    /** Reports all unconfirmed activity to a new role. */
+    /**
+     * Reports the unconfirmed activity to a new role. A report has no time, so old activity would renew a dead client's session. A live client has pinged
+     * again within a third of its timeout.
+     */
     public void reportAgain(Serving serving) {
         for (int left = unconfirmed.size(); left > 0; left--) {
             Activity activity = unconfirmed.remove();
-            serving.touched(activity.attachment.sessionId(), activity.activeMs);
-            unconfirmed.add(new Activity(activity.attachment, activity.activeMs, time.memberMs()));
+            if (time.nowMs() - activity.activeMs <= activity.attachment.timeoutMs() / 3) {
+                serving.touched(activity.attachment.sessionId(), activity.activeMs);
+                unconfirmed.add(new Activity(activity.attachment, activity.activeMs, time.memberMs()));
+            }
         }
     }
 }
