@@ -134,7 +134,7 @@ class SessionTrustScenarioTest {
             requirePatience(all, pauseMs + 1_000);
             all.removeAll(busy);
             busy.forEach(ClientSession::disconnect);
-            requirePatience(all, round == 0 ? 41_000 : 21_000); // The backoff after a false alarm ends.
+            requirePatience(all, 1_000);
         }
     }
 

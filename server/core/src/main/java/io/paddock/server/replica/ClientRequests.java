@@ -154,7 +154,7 @@ public final class ClientRequests {
         }
     }
 
-    /** The session's client was active at this time, by the clock of sessions. */
+    /** The session's client was active at this time, by {@link StepTime#nowMs}. */
     public void onTouched(long id, long activeMs) {
         if (hold.isActive() || serving.usesMarkers()) {
             attachments.onActive(id, activeMs);

@@ -96,6 +96,7 @@ public sealed interface ServerEvent extends JournalEvent {
      */
     record Paused(long timeMs, long durationMs, String thread, long collectionMs) implements ServerEvent {
         public static final String PROCESS = "process";
+        public static final String REPLICA = "paddock-replica";
         static final String TYPE = "paused";
 
         public boolean isOfProcess() {

@@ -6,11 +6,13 @@ public final class StepTime {
     private long memberMs;
     private long nowMs;
     private long wallMs;
+    private boolean manual;
 
     public void at(long newMemberMs, long newNowMs, long newWallMs) {
         memberMs = newMemberMs;
         nowMs = newNowMs;
         wallMs = newWallMs;
+        manual |= newNowMs != newMemberMs;
     }
 
     /** Of the monotonic clock by which members watch each other. */
@@ -25,7 +27,7 @@ public final class StepTime {
 
     /** Whether a test advances the time of sessions by hand. Otherwise the two monotonic clocks are the same. */
     public boolean isManual() {
-        return nowMs != memberMs;
+        return manual;
     }
 
     /** Of the clock on the wall. */

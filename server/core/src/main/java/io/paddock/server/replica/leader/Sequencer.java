@@ -293,7 +293,7 @@ public final class Sequencer {
         int ended = 0;
         for (long id : sessions.expired(clock.nowMs(), PORTION_SESSIONS)) {
             if (!leading.accepts() || leading.isCutOff()) {
-                return;
+                return; // A manual clock runs even while the leader is cut off.
             }
             long zxid = leading.nextZxid();
             expiring.add(id);

@@ -174,7 +174,7 @@ public final class Attachments {
 
     // Confirming.
 
-    /** Until then, by the clock of sessions, every connection may get responses. */
+    /** Until then, by {@link StepTime#nowMs}, every connection may get responses. */
     public void connectedUntil(long ms) {
         leases.connectedUntil(ms);
     }

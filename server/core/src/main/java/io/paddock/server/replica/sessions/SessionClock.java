@@ -27,7 +27,7 @@ public final class SessionClock {
         this.lastStopMs = time.nowMs();
     }
 
-    /** Clients could be heard that long ago. */
+    /** Lets the clock run on. The argument is the time since this server was last able to hear its clients. */
     public void renew(long agoMs) {
         countStop();
         runsUntilMs = Math.max(runsUntilMs, time.nowMs() - Math.min(agoMs, renewalMs) + renewalMs);

@@ -8,8 +8,8 @@ import io.paddock.server.zab.peer.ZabOptions;
 /**
  * Decides how long a leader without heartbeats from a quorum keeps its role (hazard H26).
  *
- * <p>Followers may leave a Paddock leader long before {@code syncLimit} ({@code FailoverPolicy}), and their new leader expires each session one
- * session timeout later. The old leader and its learners must stop serving a session before that, or two clients could hold the same lock.
+ * <p>Followers may leave a Paddock leader long before {@code syncLimit} ({@code FailoverPolicy}), and their new leader expires a pinging client's
+ * session about one session timeout later. The old leader and its learners must stop serving a session before that, or two clients could hold the same lock.
  * Where the leader confirms reports, each server does that for each connection (G4, G6). The leader then stays until {@code syncLimit}, so a short
  * outage of the network causes no election.
  *

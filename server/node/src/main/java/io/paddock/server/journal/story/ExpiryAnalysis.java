@@ -172,14 +172,14 @@ final class ExpiryAnalysis {
         return last.server().lostMs(window, Trouble.values()) - leaderlessMs() >= timeoutMs / 3;
     }
 
-    /** How long all servers were in trouble at once. Without the leader's journal, the others may only have been cut off. */
+    /** How long no running server had a leader. Without the leader's journal, the others may only have been cut off. */
     private long leaderlessMs() {
         if (journals.events(Expired.class).findAny().isEmpty()) {
             return 0;
         }
         List<Span> served = journals.servers().stream()
                 .filter(server -> server.excerpt().live().enabled())
-                .flatMap(server -> server.untroubled(window).stream())
+                .flatMap(server -> server.withLeader(window).stream())
                 .toList();
         return window.lengthMs() - window.coveredMs(served);
     }

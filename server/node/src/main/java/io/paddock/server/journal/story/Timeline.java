@@ -28,6 +28,8 @@ final class Timeline {
     private final long shiftMs;
     private final List<Outage> outages = new ArrayList<>();
     private final List<Span> processPauses = new ArrayList<>();
+    /** A pause of an event loop is not among these, because the session clock keeps running. */
+    private final List<Span> clockStops = new ArrayList<>();
 
     /** @param shiftMs what turns a time of this server into a time of the story */
     Timeline(ServerReport report, long shiftMs) {
@@ -46,7 +48,10 @@ final class Timeline {
                 outages.add(new Outage(Trouble.PAUSE, spanOf(pause)));
                 if (pause.isOfProcess()) {
                     processPauses.add(spanOf(pause));
-                }
+}
+if (pause.isOfProcess() || pause.thread().equals(Paused.REPLICA)) {
+clockStops.add(spanOf(pause));
+}
             } else if (event instanceof Started && current == null) {
                 current = Trouble.DOWN;
                 sinceMs = Math.min(previousMs, nowMs);
@@ -66,6 +71,7 @@ final class Timeline {
     private void end(Trouble trouble, long fromMs, long toMs) {
         if (trouble != null) {
             outages.add(new Outage(trouble, new Span(fromMs, toMs)));
+clockStops.add(new Span(fromMs, toMs));
         }
     }
 
@@ -109,9 +115,9 @@ final class Timeline {
                 .toList());
     }
 
-    /** Returns the parts of the span in which the server had no trouble. */
-    List<Span> untroubled(Span during) {
-        return during.without(outages.stream().map(Outage::span).toList());
+    /** Returns the parts of the span in which the server ran and had a leader. */
+List<Span> withLeader(Span during) {
+return during.without(clockStops);
     }
 
     long processPausedMs(Span during) {

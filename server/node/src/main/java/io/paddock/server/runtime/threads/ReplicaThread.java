@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.threads;
 
+import io.paddock.server.journal.ServerEvent.Paused;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
@@ -35,7 +36,7 @@ import java.util.function.Supplier;
  */
 public final class ReplicaThread {
 
-    private static final String NAME = "paddock-replica";
+    private static final String NAME = Paused.REPLICA;
     private static final long FOREVER_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long END_TIMEOUT_MS = 10_000;
 
