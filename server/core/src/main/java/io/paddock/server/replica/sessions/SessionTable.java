@@ -209,11 +209,15 @@ public final class SessionTable {
     /**
      * An idle client was silent for up to a ping interval when its leader failed, and still gets a whole timeout to return. The interval does not
      * change the session's age, so several leader changes add it only once.
+     *
+     * <p>The last ping may not have been reported, which takes a quarter of a tick by default. That quarter replaces the rounding here: a whole tick on
+     * top of the reports' delays would free a dead client's locks too late (L11).
      */
     private void awaitReturn(Session session, long lastActiveMs, long servedSinceMs) {
-        long fromMs = Math.min(servedSinceMs, lastActiveMs + pingIntervalMs(session.timeoutMs));
-        if (!session.closing && bucketOf(fromMs + session.timeoutMs) != session.bucketMs) {
-            move(session, fromMs);
+        long byAgeMs = lastActiveMs + pingIntervalMs(session.timeoutMs) + session.timeoutMs + tickMs / 4;
+        long deadlineMs = Math.min(bucketOf(servedSinceMs + session.timeoutMs), byAgeMs);
+        if (!session.closing && deadlineMs != session.bucketMs) {
+            moveTo(session, deadlineMs);
         }
     }
 
@@ -254,8 +258,12 @@ public final class SessionTable {
     }
 
     private void move(Session session, long heardMs) {
+        moveTo(session, bucketOf(heardMs + session.timeoutMs));
+    }
+
+    private void moveTo(Session session, long deadlineMs) {
         leaveBucket(session);
-        session.bucketMs = bucketOf(heardMs + session.timeoutMs);
+        session.bucketMs = deadlineMs;
         Session first = buckets.putIfAbsent(session.bucketMs, session);
         session.next = first == null ? session : first;
         session.previous = first == null ? session : first.previous;

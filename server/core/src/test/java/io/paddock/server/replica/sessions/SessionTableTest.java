@@ -136,11 +136,11 @@ class SessionTableTest {
         table.markClosing(3);
         table.awaitReturns(4000);
         table.awaitReturns(5000);
-        assertThat(table.byDeadline()).containsExactly(Map.entry(9000L, List.of(1L)), Map.entry(36_000L, List.of(2L)));
+        assertThat(table.byDeadline()).containsExactly(Map.entry(8250L, List.of(1L)), Map.entry(36_000L, List.of(2L)));
     }
 
     @ParameterizedTest(name = "{0} ms old when the leader began: expires at {1}")
-    @CsvSource({"-5000, 7000", "0, 7000", "2000, 7000", "2001, 6000", "6000, 3000", "9000, 0"})
+    @CsvSource({"-5000, 7000", "0, 7000", "1250, 7000", "2000, 6250", "6000, 2250", "9000, -750"})
     void anInheritedSessionExpiresAtFourThirdsOfItsTimeoutOrOneTimeoutAfterTheStart(long ageMs, long deadlineMs) {
         table.add(1, 6000, null, 0);
         table.inherit(id -> -ageMs);

@@ -48,10 +48,10 @@ final class Timeline {
                 outages.add(new Outage(Trouble.PAUSE, spanOf(pause)));
                 if (pause.isOfProcess()) {
                     processPauses.add(spanOf(pause));
-}
-if (pause.isOfProcess() || pause.thread().equals(Paused.REPLICA)) {
-clockStops.add(spanOf(pause));
-}
+                }
+                if (pause.isOfProcess() || pause.thread().equals(Paused.REPLICA)) {
+                    clockStops.add(spanOf(pause));
+                }
             } else if (event instanceof Started && current == null) {
                 current = Trouble.DOWN;
                 sinceMs = Math.min(previousMs, nowMs);
@@ -71,7 +71,7 @@ clockStops.add(spanOf(pause));
     private void end(Trouble trouble, long fromMs, long toMs) {
         if (trouble != null) {
             outages.add(new Outage(trouble, new Span(fromMs, toMs)));
-clockStops.add(new Span(fromMs, toMs));
+            clockStops.add(new Span(fromMs, toMs));
         }
     }
 
@@ -116,8 +116,8 @@ clockStops.add(new Span(fromMs, toMs));
     }
 
     /** Returns the parts of the span in which the server ran and had a leader. */
-List<Span> withLeader(Span during) {
-return during.without(clockStops);
+    List<Span> withLeader(Span during) {
+        return during.without(clockStops);
     }
 
     long processPausedMs(Span during) {

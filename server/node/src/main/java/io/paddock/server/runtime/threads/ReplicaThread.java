@@ -1,9 +1,9 @@
 package io.paddock.server.runtime.threads;
 
-import io.paddock.server.journal.ServerEvent.Paused;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.paddock.server.journal.ServerEvent.Paused;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.transport.PeerLoop;

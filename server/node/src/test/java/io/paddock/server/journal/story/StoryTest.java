@@ -130,14 +130,14 @@ class StoryTest {
     }
 
     @Test
-void aStalledEventLoopOfAStandaloneServerIsBlamed() {
-Paused stall = new Paused(140_000, 39_000, "paddock-client-io-1", 0);
-Story story = story(server(2, OPENED, EXPIRED, ENDED, stall, disconnected(140_001, SESSION_ENDED, 100_000)));
-assertThat(story.verdict().summary()).contains("server 2 was paused");
-}
+    void aStalledEventLoopOfAStandaloneServerIsBlamed() {
+        Paused stall = new Paused(140_000, 39_000, "paddock-client-io-1", 0);
+        Story story = story(server(2, OPENED, EXPIRED, ENDED, stall, disconnected(140_001, SESSION_ENDED, 100_000)));
+        assertThat(story.verdict().summary()).contains("server 2 was paused");
+    }
 
-@Test
-void aPausedServerIsBlamedAndItsThreadsAreNotListed() {
+    @Test
+    void aPausedServerIsBlamedAndItsThreadsAreNotListed() {
         Story story = story(
                 LEADER,
                 server(
