@@ -101,6 +101,11 @@ class MixedReleasesTest {
     }
 
     @Test
+    void aLiveSessionSurvivesALeaderOfTheReleaseInBetween() throws Exception {
+        MixedSessionsTest.expectOnlyDeadSessionsToExpire(Installation.release(), directory);
+    }
+
+    @Test
     void followersOfTheReleasePassOnARefusalForSpaceAndStayInSync() throws Exception {
         Installation release = Installation.release();
         try (TestEnsemble ensemble = TestEnsemble.of(
