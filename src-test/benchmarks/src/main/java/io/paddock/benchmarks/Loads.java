@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 
 /** Load patterns, such as closed loop, open loop, reconnects and session churn. */
 final class Loads {
-    private static final int PING_MS = 1_000;
     private static final int WRITES_PER_SECOND = 500;
 
     private Loads() {}
@@ -49,9 +48,9 @@ final class Loads {
     }
 
     /** That load, while so many other sessions only ping. */
-    static Traffic.Load besideIdle(int sessions, Traffic.Load busy) {
+    static Traffic.Load besideIdle(int sessions, int pingMs, Traffic.Load busy) {
         return (targets, nanos) -> {
-            try (PingingSessions idle = new PingingSessions(targets, sessions, PING_MS)) {
+            try (PingingSessions idle = new PingingSessions(targets, sessions, pingMs)) {
                 idle.awaitAnswers(sessions);
                 return busy.run(targets, nanos);
             }

@@ -3,7 +3,9 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.LatencyProbeClients;
+import io.paddock.benchmarks.load.PingingSessions;
 import io.paddock.benchmarks.load.Target;
+import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,16 +14,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Cuts one server off from the other servers for a while. Each round has a new ensemble, because an outage may change a
+ * Cuts off, pauses or kills one server. Each round has a new ensemble, because an outage may change a
  * server's later behaviour.
  */
 final class Outages implements Workload {
+    /** A third of the session timeout, as in client libraries. */
+    static final int PING_MS = 10_000;
+
     /** Well within {@code syncLimit}. */
     private static final Duration SHORT = Duration.ofSeconds(3);
 
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration PEACE = Duration.ofSeconds(2);
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
+    private static final Duration PAUSE = Duration.ofMillis(1_600);
+    private static final Duration PAUSE_PERIOD = Duration.ofSeconds(5);
+    private static final int PAUSES = 8;
     private static final int CLIENTS = 20;
     private static final int SESSION_TIMEOUT_MS = 30_000;
     private static final byte[] READ = Frames.exists("/", false);
@@ -33,18 +41,22 @@ final class Outages implements Workload {
     }
 
     private final String name;
+    private final boolean needsRelays;
     private final Script script;
 
-    private Outages(String name, Script script) {
+    private Outages(String name, boolean needsRelays, Script script) {
+        this.needsRelays = needsRelays;
         this.name = name;
         this.script = script;
     }
 
     static List<Workload> all() {
         return List.of(
-                new Outages("cut-off-follower-3s", Outages::followerBriefly),
-                new Outages("cut-off-follower-for-good", Outages::followerForGood),
-                new Outages("cut-off-leader", Outages::leader));
+                new Outages("cut-off-follower-3s", true, Outages::followerBriefly),
+                new Outages("cut-off-follower-for-good", true, Outages::followerForGood),
+                new Outages("cut-off-leader", true, Outages::leader),
+                new Outages("many-sessions-failover", false, Outages::failoversWithManySessions),
+                new Outages("recurring-pauses", false, Outages::recurringPauses));
     }
 
     @Override
@@ -56,7 +68,9 @@ final class Outages implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Readings readings = new Readings();
         Rounds.alternate(options.realServers(), options.rounds(), contender -> {
-            try (BenchedEnsemble ensemble = BenchedEnsemble.withLines(contender, options)) {
+            try (BenchedEnsemble ensemble = needsRelays
+                    ? BenchedEnsemble.withLines(contender, options)
+                    : new BenchedEnsemble(contender, options)) {
                 script.play(ensemble, new Trial(contender, options, options.znodes(), readings));
             }
         });
@@ -88,11 +102,7 @@ final class Outages implements Workload {
 
     /** It logs a write that nobody else gets, and the others go on without it. */
     private static void leader(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        Path data = LargeData.asSnapshot(trial.options(), trial.size());
-        for (BenchedServer member : ensemble.members()) {
-            Directories.copy(data, member.dataDirectory());
-        }
-        ensemble.start();
+        startWithLargeTree(ensemble, trial);
         BenchedServer old = ensemble.leader();
         BenchedServer other = ensemble.follower();
         try (FrameSocket client = FrameSocket.withSession(old.port())) {
@@ -106,6 +116,90 @@ final class Outages implements Workload {
         }
         ensemble.cutOff(old, Duration.ZERO);
         trial.time("from the end of the outage until it serves", old::awaitServed);
+    }
+
+    private static void failoversWithManySessions(BenchedEnsemble ensemble, Trial trial) throws IOException {
+        ensemble.start();
+        int count = Scales.connectionsMax();
+        try (PingingSessions sessions = new PingingSessions(ensemble.targets(), count, PING_MS)) {
+            sessions.awaitAnswers(count);
+            for (String signal : List.of("STOP", "KILL")) {
+                waitUntil(after(PEACE));
+                BenchedServer leader = ensemble.leader();
+                BenchedServer follower = ensemble.follower();
+                try (FrameSocket client = FrameSocket.withSession(follower.port())) {
+                    leader.signal(signal);
+                    trial.time("first write after SIG" + signal, () -> write(client, follower));
+                }
+                if (signal.equals("STOP")) {
+                    leader.signal("CONT");
+                    leader.awaitServed();
+                }
+            }
+            waitUntil(after(PEACE));
+            trial.note("sessions", count);
+            trial.note("sessions refused as expired", sessions.expired());
+        }
+    }
+
+    /** Each paused leader has writes in flight, so its log can diverge from its successor's. */
+    private static void recurringPauses(BenchedEnsemble ensemble, Trial trial) throws IOException {
+        ensemble.config("4lw.commands.whitelist", "srvr,mntr");
+        startWithLargeTree(ensemble, trial);
+        long snapshotsBefore = snapshotsSent(ensemble);
+        int failovers = 0;
+        long rejoinNanosMax = 0;
+        for (int pause = 0; pause < PAUSES; pause++) {
+            BooleanSupplier nextPause = after(PAUSE_PERIOD);
+            BenchedServer leader = ensemble.leader();
+            try (FrameSocket client = FrameSocket.withSession(leader.port())) {
+                client.sendRepeatedly(WRITE, 500);
+                leader.signal("STOP");
+                client.sendRepeatedly(WRITE, 1);
+                waitUntil(after(PAUSE));
+                leader.signal("CONT");
+                long resumedNanos = System.nanoTime();
+                for (BenchedServer member : ensemble.members()) {
+                    member.awaitServed();
+                }
+                rejoinNanosMax = Math.max(rejoinNanosMax, System.nanoTime() - resumedNanos);
+                waitUntil(nextPause);
+            }
+            failovers += leader.leads() ? 0 : 1;
+        }
+        trial.note("failovers in " + PAUSES + " pauses", failovers);
+        trial.note("snapshots sent", (double) (snapshotsSent(ensemble) - snapshotsBefore));
+        trial.note("longest time after a pause until all serve, ms", rejoinNanosMax / 1e6);
+    }
+
+    private static void write(FrameSocket client, BenchedServer server) throws IOException {
+        try {
+            client.ask(WRITE);
+        } catch (IOException disconnected) {
+            server.awaitServed(); // Opening a session is a write too.
+        }
+    }
+
+    private static long snapshotsSent(BenchedEnsemble ensemble) throws IOException {
+        long count = 0;
+        for (BenchedServer member : ensemble.members()) {
+            count += FourLetterWord.metric(member.port(), "zk_snap_count");
+        }
+        return count;
+    }
+
+    private static void startWithLargeTree(BenchedEnsemble ensemble, Trial trial) throws IOException {
+        Path data = LargeData.asSnapshot(trial.options(), trial.size());
+        for (BenchedServer member : ensemble.members()) {
+            Directories.copy(data, member.dataDirectory());
+        }
+        ensemble.start();
+    }
+
+    private static void waitUntil(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            LockSupport.parkNanos(ASK_AGAIN.toNanos());
+        }
     }
 
     private static BooleanSupplier after(Duration time) {

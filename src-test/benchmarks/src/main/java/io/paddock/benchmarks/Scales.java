@@ -37,8 +37,13 @@ final class Scales {
 
     private Scales() {}
 
+    /** Returns 20,000, or fewer if the limit on open files requires it. */
+    static int connectionsMax() {
+        return (int) Math.min(20_000, openFilesMax() - OTHER_FILES);
+    }
+
     static List<Workload> all() {
-        int connectionsMax = (int) Math.min(20_000, openFilesMax() - OTHER_FILES);
+        int connectionsMax = connectionsMax();
         List<Workload> all = new ArrayList<>(List.of(
                 new Scale("children", 1_000_000, Scales::children),
                 new Scale("watches", 1_000_000, Scales::watches),

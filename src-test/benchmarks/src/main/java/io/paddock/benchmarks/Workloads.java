@@ -107,6 +107,12 @@ final class Workloads {
                         Loads.besideWrites(Loads.returns()),
                         NONE),
                 new Traffic(apart, "three-beside-watchers", BackgroundClients.besideWatchers(loneWriter), NONE),
+                new Traffic(
+                        all.withoutFloors(),
+                        "many-sessions-setData-50x16",
+                        Loads.besideIdle(
+                                Scales.connectionsMax(), Outages.PING_MS, Loads.closedLoop(Requests::setData, 50, 16)),
+                        NONE),
                 new Traffic(leader.withoutFloors(), "three-leader-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
@@ -167,7 +173,7 @@ final class Workloads {
                 new Traffic(
                         servers,
                         "idle-sessions",
-                        Loads.besideIdle(2_000, Loads.closedLoop(Requests::mixed, 20, 1)),
+                        Loads.besideIdle(2_000, 1_000, Loads.closedLoop(Requests::mixed, 20, 1)),
                         new Aims(null, null, null, Aim.ratioAtMost(0.5), null)),
                 new Traffic(
                         servers.withoutFloors(),

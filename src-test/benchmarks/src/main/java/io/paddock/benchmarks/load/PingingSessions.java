@@ -209,7 +209,11 @@ public final class PingingSessions implements AutoCloseable {
 
         void leave() throws IOException {
             if (served) {
-                client.send(Frames.closeSession());
+                try {
+                    client.send(Frames.closeSession());
+                } catch (IOException broken) {
+                    disconnect();
+                }
             } else {
                 disconnect();
             }
