@@ -240,6 +240,12 @@ STEPS = [
         packages=("libc6-dev", "procps"),
         root=True,
     ),
+    Step(
+        "session-survival",
+        f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/session-survival {RELEASES[-1]}",
+        ("src-test/benchmarks/src/", "src-test/benchmarks/session-survival"),
+        packages=("python3-kazoo", "libzookeeper-mt2"),
+    ),
     Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
     maven("large-console", "server/node/tests", "ConsoleMillionChildren", "-Dconsole.million=true", programs=BROWSER),
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
