@@ -36,8 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three voters and an observer, as processes, with a {@link CheckedLoad} at each. So every leader change has clients at the new leader, at a
  * follower and at the observer, and also at the former leader if that server stays up.
  *
- * <p>The test makes one change of each kind. {@code -Dchanges=N} makes more, and {@code -Dseed=S} repeats their order. It pauses a leader
- * only once: after that false alarm the voters wait for {@code syncLimit}, and the survivor cannot be restarted to end its backoff.
+ * <p>The test makes one change of each kind. {@code -Dchanges=N} makes more, and {@code -Dseed=S} repeats their order.
  */
 @Tag("long")
 class LeaderChangesTest {
@@ -110,11 +109,8 @@ class LeaderChangesTest {
         long seed = Seeds.fresh();
         System.out.println("leader changes: -Dseed=" + seed + " -Dchanges=" + CHANGES);
         List<Change> changes = new ArrayList<>();
-        for (int i = 0; changes.size() < CHANGES; i++) {
-            Change change = Change.values()[i % Change.values().length];
-            if (change != Change.PAUSE || !changes.contains(change)) {
-                changes.add(change);
-            }
+        for (int i = 0; i < CHANGES; i++) {
+            changes.add(Change.values()[i % Change.values().length]);
         }
         Collections.shuffle(changes, new Random(seed));
         return changes;
