@@ -256,6 +256,21 @@ class MembersScenarioTest {
         awaitVoters(List.of(1L, 2L, 3L, 4L, 5L), List.of(2L, 3L, 4L));
     }
 
+    /** A leader with a new address hands over, but here no other voter remains. {@code MemberChangeTest} checks the sockets. */
+    @Test
+    void aLeaderThatRemainsAloneOnANewQuorumPortKeepsLeading() {
+        SimPeer leader = ensemble();
+        EnsembleRole leading = leader.replicaRole();
+        Probe probe = stage.session(leader);
+        String moved = Members.line(leader.sid(), true).replace(":2888:", ":2889:");
+
+        stage.done(probe.send(OpCode.RECONFIG, new Reconfig(null, null, moved, -1), SUPER));
+
+        assertThat(leader.replicaRole()).isSameAs(leading);
+        awaitVoters(List.of(1L, 2L, 3L), List.of(leader.sid()));
+        stage.done(probe.create("/a"));
+    }
+
     /** H38: the only voter has written down what is proposed, and not yet the transaction, when its power fails. */
     @Test
     void whatWasProposedAndLostIsForgotten() {

@@ -91,6 +91,59 @@ class ObserverScenarioTest {
         changing.await("the observer serves", joining::serves);
     }
 
+    /** ZOOKEEPER-5088: the master gets the proposal while it synchronizes, and the commit when its observer already serves. */
+    @Test
+    void anObserverGetsAWriteThatWasProposedBeforeItsMasterSynchronized() {
+        Probe.Request write = proposeBeforeTheMasterJoins();
+        stage.boot(6);
+        stage.leaderOf(6);
+
+        requireWriteAtTheObserver(write);
+    }
+
+    @Test
+    void anObserverGetsAWriteThatCommitsWhileItSynchronizes() {
+        Probe.Request write = proposeBeforeTheMasterJoins();
+        stage.boot(6);
+        stage.await(
+                "the observer gets its DIFF",
+                () -> stage.peer(6).replicaRole() instanceof Synchronizing role && role.hasQuorumOfPromises());
+        network().cut(6, 1);
+        stage.simulation().agenda().after(500, stage::mend);
+
+        requireWriteAtTheObserver(write);
+    }
+
+    /** The write waits for the disks of three of five voters. Server 1 is the only master that observer 6 can reach. */
+    private Probe.Request proposeBeforeTheMasterJoins() {
+        stage = ClientStage.stage(5, 1, Variant.OBSERVER_MASTERS);
+        stage.boot(ALL);
+        Probe writer = stage.session(stage.leaderOf(ALL));
+        stage.pass(100);
+        stage.peer(1).kill("to synchronize again");
+        stage.peer(6).kill("to synchronize again");
+        for (long sid = 2; sid <= 4; sid++) {
+            stage.peer(sid).storage().hangUntil(Long.MAX_VALUE);
+            network().block(6, sid);
+        }
+        Probe.Request write = writer.create("/a");
+        stage.pass(20);
+        stage.boot(1);
+        stage.leaderOf(1);
+        return write;
+    }
+
+    /** No later write follows, which would show the observer a gap and make it synchronize again. */
+    private void requireWriteAtTheObserver(Probe.Request write) {
+        assertThat(write.answered()).isFalse();
+        stage.peer(2).storage().hangUntil(0);
+        stage.done(write);
+        stage.leaderOf(6);
+        stage.pass(100);
+        assertThat(masterOf(6)).isEqualTo(1);
+        assertThat(stage.has(stage.peer(6), "/a")).isTrue();
+    }
+
     @Test
     void observersSpreadOverTheFollowersAndWriteThroughThem() {
         SimPeer leader = ensemble();
