@@ -122,6 +122,7 @@ public final class PeerPort implements AutoCloseable {
             List<Endpoint> before = Endpoint.electionPorts(members.own());
             members.set(current, proposed);
             election.onMembersChanged(before, names);
+            quorum.onMembersChanged();
         });
     }
 

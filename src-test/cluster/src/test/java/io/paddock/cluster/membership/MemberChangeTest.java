@@ -131,6 +131,37 @@ class MemberChangeTest {
         }
     }
 
+    /** No other voter can take over, so the leader must move its open quorum port. */
+    @Test
+    void aLeaderThatRemainsAloneAcceptsServersOnItsNewQuorumPort() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory,
+                List.of(Installation.paddock(), Installation.paddock()),
+                0,
+                setup -> setup.reconfigurable()
+                        .config("standaloneEnabled", "false")
+                        .keepConfiguration())) {
+            ensemble.start(LIMIT);
+            long leader = ensemble.leader();
+            long other = 3 - leader;
+            String moved =
+                    ensemble.memberLine(leader, "participant").replaceFirst(":\\d+:", ":" + FreePorts.one() + ":");
+            try (Client client = Client.open(ensemble.server(leader).connectString())) {
+                client.blocking().reconfig(Reconfiguration.incremental(List.of(moved), List.of(Long.toString(other))));
+                ensemble.server(other).kill();
+                client.blocking().create(NewNode.ephemeral("/written-alone"));
+
+                long joiner = ensemble.addJoiner(Installation.paddock());
+                ensemble.server(joiner).begin();
+                ensemble.awaitServing(joiner, LIMIT);
+                client.blocking()
+                        .reconfig(Reconfiguration.incremental(
+                                List.of(ensemble.memberLine(joiner, "participant")), List.of()));
+                awaitMembers(ensemble, List.of(leader, joiner));
+            }
+        }
+    }
+
     private static void connect(String address) throws IOException {
         int colon = address.indexOf(':');
         new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))).close();

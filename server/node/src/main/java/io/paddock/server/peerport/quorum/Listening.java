@@ -61,6 +61,8 @@ final class Listening {
     /** What is bound, unless it is closed. */
     private LearnerPort port = LearnerPort.OF_LEADER;
 
+    private List<Endpoint> endpoints = List.of();
+
     /** Counts bindings, so that one that comes too late is recognized. */
     private long opening;
 
@@ -98,6 +100,13 @@ final class Listening {
         }
     }
 
+    /** Moves an open port if a reconfiguration has changed this server's address. Its connections stay. A port that is only ready closes. */
+    void followOwnAddress() {
+        if (!endpoints.equals(ownEndpoints()) && close()) {
+            open(port);
+        }
+    }
+
     /** True if it was open. */
     boolean close() {
         boolean wasOpen = state == State.OPEN;
@@ -119,9 +128,13 @@ final class Listening {
         port = kind;
         state = wanted;
         opening++;
+        endpoints = ownEndpoints();
+        endpoints.forEach(endpoint -> bind(endpoint, 1, opening));
+    }
+
+    private List<Endpoint> ownEndpoints() {
         List<Endpoint> own = port.where().apply(members.own());
-        List<Endpoint> where = options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
-        where.forEach(endpoint -> bind(endpoint, 1, opening));
+        return options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
     }
 
     /** @param began the opening that this belongs to */

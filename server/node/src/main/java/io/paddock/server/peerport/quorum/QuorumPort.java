@@ -209,6 +209,10 @@ public final class QuorumPort {
         }
     }
 
+    public void onMembersChanged() {
+        listening.followOwnAddress();
+    }
+
     // Dialling.
 
     public void dial(long sid, LearnerPort port) {
