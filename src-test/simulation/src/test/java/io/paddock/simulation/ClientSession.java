@@ -123,6 +123,10 @@ final class ClientSession implements SimSocket.Client {
         return trust;
     }
 
+    int timeoutMs() {
+        return timeoutMs;
+    }
+
     /** 0 until a server has opened the session. */
     long id() {
         return id;
@@ -354,6 +358,8 @@ final class ClientSession implements SimSocket.Client {
     public void onSending(SimPeer peer) {
         if (established) {
             trust.onFrame(peer);
+        } else {
+            trust.onConnectResponse(peer);
         }
     }
 
@@ -411,6 +417,9 @@ final class ClientSession implements SimSocket.Client {
         }
         id = response.sessionId();
         scope.onAccepted(isNew, response.readOnly());
+        if (isNew || scope.wasGlobalAtConnect()) {
+            trust.onAccepted(isNew, response.timeoutMs());
+        }
         password = response.password();
         established = true;
     }

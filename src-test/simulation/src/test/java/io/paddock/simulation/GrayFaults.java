@@ -9,16 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Repeats one kind of {@link Stall} on a running ensemble, and checks its availability meanwhile. Every stall ends before {@code syncLimit}, so
  * ZooKeeper would elect no leader, disconnect no client and expire dead sessions on time. The checks know only the injected faults.
  *
  * <ul>
- *   <li>L11: a dead session expires. A failover or a long pause of the leader may delay that by one timeout.
- * Each stall that stops all writes may add its length.
- *   <li>L12: only a stall of the leader alone causes an election. It does not if no successor is possible, if the election would take longer than the
- *       stall, or if there was one within the longest session timeout.
+ *   <li>L6: a {@link ReturningClient} keeps its session.
+ *   <li>L11: a {@link DeadSession} expires.
+ *   <li>L12: only a stall of the leader alone causes an election, and at most one. It causes none if no successor is possible, or if the election
+ *       would take longer than the stall.
+ *   <li>L13: a hung leader is replaced in about a second. Each run ends with a pause of the leader, so that one follows every kind of stall.
  *   <li>C14: a client with a long session stays connected, unless its server alone was cut off or had to rejoin on a slow disk.
  * </ul>
  */
@@ -49,10 +51,17 @@ final class GrayFaults {
                     degradation == 0 ? luck.between(100, 1_500) : 0,
                     degradation == 1 ? luck.between(50, 700) : 0);
         }
+
+        boolean isDegraded() {
+            return fsyncMs + delayMs > 0;
+        }
     }
 
+    /** The leader timeout, and half a second for the election. */
+    static final long FAILOVER_MS_MAX = 1_500;
+
+    private static final int RETURNING_CLIENTS = 3;
     private static final int LONG_TIMEOUT_MS = 30_000;
-    private static final int DEAD_TIMEOUT_MS = 10_000;
     private static final long STEP_MS = 100;
     private static final long REQUEST_INTERVAL_MS = 1_000;
     /** An election writes the leader's promise, then a follower's, and then their current epochs. */
@@ -69,12 +78,11 @@ final class GrayFaults {
     /** Their clients may have a better server. */
     private final Set<SimPeer> excused = new HashSet<>();
 
-    private ClientSession dead;
-    private long deadlineMs;
-    private long allowanceMs;
+    private WorkingLeader working;
     private long leaders;
-    private long lastElectionMs = -LONG_TIMEOUT_MS;
+    // Both refer to the latest stall.
     private boolean mayElect;
+    private boolean hasElected;
 
     GrayFaults(Simulation simulation, Conditions conditions, Luck luck) {
         this.simulation = simulation;
@@ -99,14 +107,22 @@ final class GrayFaults {
         servers.forEach(server -> server.storage().fsyncTakes(conditions.fsyncMs()));
         watch(2_000 + 5 * conditions.fsyncMs());
 
+        working = WorkingLeader.observe(world);
+        List<ReturningClient> returning = Stream.generate(
+                        () -> ReturningClient.start(world, working, luck.fork(), (int) luck.between(4_000, 12_000)))
+                .limit(RETURNING_CLIENTS)
+                .toList();
         for (long endMs = nowMs() + ms; nowMs() < endMs; ) {
             connectClients();
-            if (dead == null) {
-                abandonSession();
-            }
+            ClientSession dying = connect(newestLeader(), (int) luck.between(4_000, 10_000));
+            DeadSession.of(dying, world, working, conditions.fsyncMs());
             watch(luck.between(0, 4_000));
-            stall(luck.between(conditions.stallMsMin(), conditions.stallMsMax()));
+            stall(conditions.stall(), luck.between(conditions.stallMsMin(), conditions.stallMsMax()));
         }
+        connectClients();
+        stall(Stall.LEADER_PAUSES, FAILOVER_MS_MAX);
+        working.stop();
+        returning.forEach(ReturningClient::disconnect);
         clients.values().forEach(ClientSession::disconnect);
     }
 
@@ -121,42 +137,38 @@ final class GrayFaults {
         excused.clear();
     }
 
-    private void stall(long ms) {
-        Stall stall = conditions.stall();
+    private void stall(Stall stall, long ms) {
         List<SimPeer> victims = stall.inject(world, ms, luck);
         boolean othersAreQuorum = world.ensemble()
                 .isQuorum(sid -> simulation.peer(sid).isUp() && !victims.contains(simulation.peer(sid)));
         // On a long line, the leader's response can come too late although its stall has ended.
         long silentMs = ms + 4 * conditions.delayMs();
+        hasElected = false;
         mayElect = stall.singlesOutLeader()
                 && othersAreQuorum
                 && !conditions.refusesNew()
                 && silentMs >= Math.max(NOTICED_MS_MIN, ELECTION_FSYNCS_MIN * conditions.fsyncMs());
-        boolean isDegraded = conditions.fsyncMs() + conditions.delayMs() > 0;
+        boolean isDegraded = conditions.isDegraded();
         if (othersAreQuorum && stall.cutsOffOneServer() && (silentMs > 3_500 || isDegraded)) {
             excused.addAll(victims);
         } else if (mayElect && isDegraded) {
             excused.addAll(victims);
         }
-        if (stall == Stall.LEADER_PAUSES) {
-            deadlineMs += ms;
-            allowanceMs = ms >= world.zabOptions().tickMs() - STEP_MS ? DEAD_TIMEOUT_MS : allowanceMs;
-        } else if (stall.singlesOutLeader() || !othersAreQuorum) {
-            deadlineMs += 2 * ms;
+        if (mayElect && !isDegraded && ms >= FAILOVER_MS_MAX) {
+            world.agenda().after(FAILOVER_MS_MAX, () -> requireSuccessor(victims));
         }
         watch(recoveryMs(ms) + 1_000);
+    }
+
+    private void requireSuccessor(List<SimPeer> hung) {
+        if (working.server() == null || hung.contains(working.server())) {
+            throw new Broken("L13", hung + " has no successor after " + FAILOVER_MS_MAX + " ms under " + conditions);
+        }
     }
 
     /** From the start of a stall until writes commit again. */
     private long recoveryMs(long stallMs) {
         return 2 * stallMs + 12 * (conditions.fsyncMs() + conditions.delayMs());
-    }
-
-    private void abandonSession() {
-        dead = connect(newestLeader(), DEAD_TIMEOUT_MS);
-        dead.disconnect();
-        allowanceMs = 0;
-        deadlineMs = nowMs() + DEAD_TIMEOUT_MS + world.zabOptions().tickMs() + recoveryMs(conditions.stallMsMax());
     }
 
     /** A replaced leader may still be cut off, and then it refuses new sessions. */
@@ -178,7 +190,6 @@ final class GrayFaults {
     private void watch(long ms) {
         for (long endMs = nowMs() + ms; nowMs() < endMs; simulation.run(STEP_MS)) {
             checkElections();
-            checkDeadSession();
             clients.forEach((server, client) -> {
                 if (!client.isEstablished() && !excused.contains(server)) {
                     throw new Broken("C14", client + " is disconnected without need");
@@ -194,24 +205,11 @@ final class GrayFaults {
                 && servers.stream().anyMatch(server -> server.isUp() && server.replicaRole() instanceof Establishing)) {
             throw new Broken("L12", "a needless election under " + conditions);
         } else if (world.witness().establishedCount() > leaders) {
-            if (!mayElect || nowMs() - lastElectionMs < LONG_TIMEOUT_MS) {
+            if (!mayElect || hasElected) {
                 throw new Broken("L12", "a needless election under " + conditions);
             }
             leaders++;
-            allowanceMs = DEAD_TIMEOUT_MS;
-            lastElectionMs = nowMs();
-        }
-    }
-
-    private void checkDeadSession() {
-        if (dead == null) {
-            return;
-        }
-        if (servers.stream()
-                .anyMatch(server -> server.leads() && !server.tree().sessions().containsKey(dead.id()))) {
-            dead = null;
-        } else if (nowMs() > deadlineMs + allowanceMs) {
-            throw new Broken("L11", "the session of a dead client has not expired under " + conditions);
+            hasElected = true;
         }
     }
 

@@ -29,7 +29,7 @@ class GrayScenarioTest {
     // Elections.
 
     @Test
-    void recurringPausesOfTheLeaderCauseOneElection() {
+    void recurringPausesOfTheLeaderEndDeadSessionsAndKeepLiveOnes() {
         repeat(3, new Conditions(Stall.LEADER_PAUSES, 1_600, 1_600, 0, false, 0, 0));
         repeat(5, new Conditions(Stall.LEADER_PAUSES, 3_000, 3_000, 0, false, 0, 0));
     }
@@ -93,15 +93,22 @@ class GrayScenarioTest {
     }
 
     @Test
-    void theBackoffEndsWhenTheStallsHaveEnded() {
-        start(3, 0);
-        stage.peer(3).pause(1_600);
-        stage.pass(45_000);
-        requireFastFailover();
+    void aLeaderThatHangsAfterAFalseAlarmIsReplacedAsFast() {
+        for (long laterMs : new long[] {500, 4_000, 45_000}) {
+            start(3, 0);
+            stage.peer(3).pause(1_600);
+            stage.pass(1_600 + laterMs);
+            assertThat(leaders()).isEqualTo(2);
+            ClientSession idle = clients.connect(1, 6_000);
+            stage.pass(1_500);
+            requireFastFailover();
+            idle.send(new Ping());
+            clients.requireKept(idle);
+        }
     }
 
     @Test
-    void aLeaderThatHasReallyFailedCausesNoBackoff() {
+    void aSecondLeaderThatHangsIsReplacedAsFast() {
         start(5, 0);
         clients.pinging(clients.connect(1));
         requireFastFailover();
@@ -110,13 +117,13 @@ class GrayScenarioTest {
     }
 
     @Test
-    void everyStallRenewsTheBackoff() {
+    void everyLongPauseOfALeaderCausesOneFailover() {
         start(3, 0);
         for (int i = 0; i < 12; i++) {
             stage.leaderOf(1, 2, 3).pause(1_600);
             stage.pass(9_000);
+            assertThat(leaders()).isEqualTo(i + 2);
         }
-        assertThat(leaders()).isEqualTo(2);
     }
 
     @Test
@@ -420,34 +427,34 @@ class GrayScenarioTest {
     @Test
     void recurringOutagesDoNotKeepADeadSession() {
         start(3, 0);
-        ClientSession dead = clients.connect(1, 10_000);
-        dead.disconnect();
-        for (int i = 0; i < 4; i++) {
-            dropNetwork(2_000, 3_000);
-        }
-        assertThat(stage.peer(3).tree().sessions()).doesNotContainKey(dead.id());
-    }
-
-    /** The network works for only 200 ms at a time. */
-    @Test
-    void outagesAddAtMostOneTimeoutToADeadSession() {
-        start(3, 0);
-        ClientSession dead = clients.connect(1, 10_000);
-        dead.disconnect();
-        for (int i = 0; i < 12; i++) {
-            dropNetwork(2_000, 200);
-        }
-        assertThat(stage.peer(3).tree().sessions()).doesNotContainKey(dead.id());
+        repeatUntilExpired(deadSession(10_000), () -> dropNetwork(2_000, 3_000));
     }
 
     @Test
-    void anOutageEarlyInTheTimeoutDoesNotDelayTheExpiry() {
+    void briefPeriodsBetweenOutagesAddUpToExpireADeadSession() {
+        for (long worksMs : new long[] {200, 600}) {
+            start(3, 0);
+            repeatUntilExpired(deadSession(10_000), () -> dropNetwork(2_000, worksMs));
+        }
+    }
+
+    @Test
+    void anOutageAddsOnlyItsLengthToADeadSession() {
         start(3, 0);
-        ClientSession dead = clients.connect(1, 20_000);
-        dead.disconnect();
+        DeadSession dead = deadSession(20_000);
         stage.pass(1_000);
         dropNetwork(6_000, 15_500);
-        assertThat(stage.peer(3).tree().sessions()).doesNotContainKey(dead.id());
+        stage.await("the session expires", dead::isExpired);
+    }
+
+    @Test
+    void recurringOutagesDoNotCountAgainstAReturningClient() {
+        start(3, 0);
+        ReturningClient client = returningClient(10_000);
+        for (int i = 0; i < 30; i++) {
+            dropNetwork(2_000, 2_000);
+        }
+        assertThat(client.returns()).isPositive();
     }
 
     private void dropNetwork(long ms, long thenWorksMs) {
@@ -461,13 +468,77 @@ class GrayScenarioTest {
     @Test
     void aPauseAfterAFailoverAddsOnlyItsLengthToADeadSession() {
         start(3, 0);
-        ClientSession dead = clients.connect(1, 20_000);
-        dead.disconnect();
+        DeadSession dead = deadSession(20_000);
         stage.peer(3).pause(1_600);
         stage.pass(17_000);
+        stage.peer(1).kill("so that the leader stays");
         stage.peer(2).pause(3_000);
         stage.pass(10_000);
-        assertThat(stage.peer(2).tree().sessions()).doesNotContainKey(dead.id());
+        assertThat(dead.isExpired()).isTrue();
+    }
+
+    @Test
+    void failoversEveryFiveSecondsDoNotKeepADeadSession() {
+        start(3, 0);
+        repeatUntilExpired(deadSession(30_000), this::pauseLeaderAndWait);
+    }
+
+    @Test
+    void aVoterThatMissedHeartbeatsDelaysAnExpiryOnlyByThatTime() {
+        start(3, 0);
+        DeadSession dead = deadSession(30_000);
+        stage.pass(20_000);
+        stage.peer(1).pause(6_000);
+        stage.isolate(1);
+        stage.pass(6_000);
+        stage.peer(3).kill("crash");
+        stage.mend();
+        repeatUntilExpired(dead, () -> stage.pass(1_000));
+    }
+
+    @Test
+    void aRestartedVoterRestartsTheCountOnlyOnce() {
+        start(3, 0);
+        DeadSession dead = deadSession(30_000);
+        stage.pass(20_000);
+        stage.peer(1).kill("restart");
+        stage.peer(3).pause(1_600);
+        stage.boot(1);
+        stage.pass(5_000);
+        repeatUntilExpired(dead, this::pauseLeaderAndWait);
+    }
+
+    @Test
+    void anIdleClientReturnsAlmostAWholeTimeoutAfterTheNewLeaderBegan() {
+        start(3, 0);
+        ReturningClient client = returningClient(18_000);
+        stage.pass(6_000);
+        requireFastFailover();
+        stage.pass(16_500);
+        assertThat(client.returns()).isZero();
+        stage.await("the client resumes its session", () -> client.returns() == 1);
+    }
+
+    private void pauseLeaderAndWait() {
+        stage.leaderOf(1, 2, 3).pause(1_600);
+        stage.pass(5_000);
+    }
+
+    private DeadSession deadSession(int timeoutMs) {
+        return DeadSession.of(
+                clients.connect(1, timeoutMs), clients.world(), WorkingLeader.observe(clients.world()), 0);
+    }
+
+    private ReturningClient returningClient(int timeoutMs) {
+        return ReturningClient.start(clients.world(), WorkingLeader.observe(clients.world()), new Luck(1), timeoutMs);
+    }
+
+    /** L11 limits the time meanwhile. */
+    private static void repeatUntilExpired(DeadSession dead, Runnable round) {
+        for (int i = 0; i < 100 && !dead.isExpired(); i++) {
+            round.run();
+        }
+        assertThat(dead.isExpired()).as("%s", dead).isTrue();
     }
 
     // Slow disks.
@@ -639,7 +710,7 @@ class GrayScenarioTest {
         stage.simulation().peers().values().stream()
                 .filter(peer -> peer.leads() && !peer.pauses())
                 .forEach(peer -> peer.pause(FOREVER_MS));
-        stage.pass(1_500);
+        stage.pass(GrayFaults.FAILOVER_MS_MAX);
         assertThat(leaders()).isEqualTo(before + 1);
     }
 }

@@ -11,6 +11,8 @@ import java.util.TreeMap;
  *
  * <p>A server needs about the leader timeout to notice that it is cut off. So for a client that was idle before that, the session need only last for its
  * timeout after the client's last earlier request.
+ *
+ * <p>Also checks S12 as the client sees it: the session lasts for its timeout after each connect request that was accepted.
  */
 final class SessionTrust {
 
@@ -29,6 +31,12 @@ final class SessionTrust {
     private SimSocket socket;
     private long lastFrameMs;
     private long requiredUntilMs;
+
+    private long connectRequestMs;
+    /** As in ZooKeeper, a leader without markers accepts a reconnect although it may have been replaced. */
+    private boolean leaderWritesMarkers;
+
+    private long grantedUntilMs;
     /** When each expiry was proposed, by zxid. */
     private final Map<Long, Long> expiriesMs = new TreeMap<>();
 
@@ -52,6 +60,20 @@ final class SessionTrust {
             requestsMs.clear();
             reportedRequestMs = world.agenda().nowMs();
             lastFrameMs = reportedRequestMs; // For the connect response.
+            connectRequestMs = reportedRequestMs;
+        }
+    }
+
+    /** A server sends a connect response. */
+    void onConnectResponse(SimPeer server) {
+        leaderWritesMarkers = server.replicaRole().leadership() != null;
+    }
+
+    /** The client learns that its connect request was accepted. */
+    void onAccepted(boolean isNew, int grantedMs) {
+        if (isNew || leaderWritesMarkers) {
+            grantedUntilMs = connectRequestMs + grantedMs;
+            expiriesMs.forEach(this::check);
         }
     }
 
@@ -67,37 +89,34 @@ final class SessionTrust {
         if (server.pausedUntilMs() <= noticedSinceMs
                 && world.workload().peers().values().stream().allMatch(SimPeer::alwaysKeepsConnections)) {
             requiredUntilMs = Math.max(requiredUntilMs, Math.min(trustedUntilMs(), reportedRequestMs + timeoutMs));
-            expiriesMs.forEach((zxid, proposedMs) -> {
-                if (isTooEarly(proposedMs) && world.workload().committed().hasEndedAt(zxid)) {
-                    throw violation(zxid, proposedMs);
-                }
-                forbidIfTooEarly(zxid, proposedMs);
-            });
+            expiriesMs.forEach(this::check);
         }
     }
 
     void onExpiryProposed(long zxid) {
         expiriesMs.put(zxid, world.agenda().nowMs());
-        forbidIfTooEarly(zxid, world.agenda().nowMs());
+        check(zxid, world.agenda().nowMs());
     }
 
-    private void forbidIfTooEarly(long zxid, long proposedMs) {
-        if (isTooEarly(proposedMs)) {
-            world.workload().committed().forbid(zxid, violation(zxid, proposedMs));
+    /** A leader's clock may be 10 % fast. For G6, the server's may also be 10 % slow. */
+    private void check(long zxid, long proposedMs) {
+        boolean clocksAgree = world.workload().peers().values().stream()
+                .allMatch(peer -> peer.clock().rate() == 1);
+        if (proposedMs + (clocksAgree ? 0 : timeoutMs / 6) < requiredUntilMs) {
+            forbid("G6", zxid, proposedMs, requiredUntilMs);
+        } else if (proposedMs + (clocksAgree ? 0 : timeoutMs / 10) < grantedUntilMs) {
+            forbid("S12", zxid, proposedMs, grantedUntilMs);
         }
     }
 
-    /** A leader's clock may be 10 % fast, and the server's 10 % slow. */
-    private boolean isTooEarly(long proposedMs) {
-        boolean clocksAgree = world.workload().peers().values().stream()
-                .allMatch(peer -> peer.clock().rate() == 1);
-        return proposedMs + (clocksAgree ? 0 : timeoutMs / 6) < requiredUntilMs;
-    }
-
-    private Broken violation(long zxid, long proposedMs) {
-        return new Broken(
-                "G6",
-                client + " trusts its session until " + requiredUntilMs + ", but " + Zxid.toHex(zxid)
-                        + " expires it at " + proposedMs);
+    private void forbid(String property, long zxid, long proposedMs, long untilMs) {
+        Broken violation = new Broken(
+                property,
+                client + " trusts its session until " + untilMs + ", but " + Zxid.toHex(zxid) + " expires it at "
+                        + proposedMs);
+        if (world.workload().committed().hasEndedAt(zxid)) {
+            throw violation;
+        }
+        world.workload().committed().forbid(zxid, violation);
     }
 }

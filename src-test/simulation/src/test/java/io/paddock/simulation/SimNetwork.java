@@ -73,6 +73,10 @@ final class SimNetwork {
             agenda.at(lastArrivalMs, this::arrive);
         }
 
+        private boolean isBlocked() {
+            return isCut(from, to) || stalled.contains(link.there.to) || agenda.nowMs() < link.backsOffUntilMs;
+        }
+
         private void arrive() {
             if (underway.isEmpty() || link.broken) {
                 return;
@@ -80,7 +84,7 @@ final class SimNetwork {
             if (congestionMs > 0) {
                 link.worksSinceMs = agenda.nowMs() + 2 * congestionMs;
             }
-            if (isCut(from, to) || stalled.contains(link.there.to) || agenda.nowMs() < link.backsOffUntilMs) {
+            if (isBlocked()) {
                 link.worksSinceMs = Math.max(link.worksSinceMs, agenda.nowMs());
                 lastArrivalMs = agenda.nowMs() + 20;
                 agenda.at(lastArrivalMs, this::arrive);
@@ -209,6 +213,16 @@ final class SimNetwork {
     boolean hasWorkedFor(long number, long ms) {
         Link link = links.get(number);
         return link != null && !link.broken && agenda.nowMs() - link.worksSinceMs >= ms;
+    }
+
+    /** Whether the link is open, and no fault holds back its packets now. */
+    boolean passesPackets(long number) {
+        Link link = links.get(number);
+        return link != null && !link.broken && !link.there.isBlocked() && !link.back.isBlocked();
+    }
+
+    long roundTripMsMax() {
+        return 2 * (congestionMs + delayMsMin + delayMsMax);
     }
 
     // Partitions.
