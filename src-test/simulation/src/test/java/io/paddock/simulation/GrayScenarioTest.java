@@ -478,6 +478,14 @@ class GrayScenarioTest {
     }
 
     @Test
+    void aFollowerThatLearnsLateOfADeadSessionDoesNotProlongIt() {
+        start(3, 0);
+        stage.peer(2).pause(6_000);
+        DeadSession dead = deadSession(10_000);
+        stage.await("the session expires", dead::isExpired);
+    }
+
+    @Test
     void failoversEveryFiveSecondsDoNotKeepADeadSession() {
         start(3, 0);
         repeatUntilExpired(deadSession(30_000), this::pauseLeaderAndWait);

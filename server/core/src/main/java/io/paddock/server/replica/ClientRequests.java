@@ -189,17 +189,18 @@ public final class ClientRequests {
                 ? List.of()
                 : ClientWrite.lookUpReadsBefore(pending.request().origin());
         Outcome outcome = state.apply(txn);
-        updateSession(txn);
+        updateSession(txn, pending != null);
         if (pending != null) {
             respond(pending, txn, outcome, readsBefore);
         }
     }
 
-    private void updateSession(LoggedTxn txn) {
+    private void updateSession(LoggedTxn txn, boolean isOwnRequest) {
         long id = txn.header().sessionId();
         OpCode type = txn.header().type();
-        if (type == OpCode.CREATE_SESSION) {
-            serving.onSessionOpened(id);
+        if (type == OpCode.CREATE_SESSION && isOwnRequest) {
+            // The client could not ping while it waited. Another server's late report would prolong a dead session.
+            serving.touched(id, time.nowMs());
         } else if (type == OpCode.CLOSE_SESSION) {
             stream.closed(id);
             serving.onSessionClosed(id);

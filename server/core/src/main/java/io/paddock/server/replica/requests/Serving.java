@@ -51,9 +51,6 @@ public interface Serving extends ClientSide {
     /** For a learner: a sync that waits for the writes of all sessions. */
     default void syncAll(WriteRequest.Origin origin) {}
 
-    /** Somebody has opened it, anywhere. */
-    default void onSessionOpened(long id) {}
-
     default void onSessionClosed(long id) {}
 
     /** The step ends with a tree at that zxid. */

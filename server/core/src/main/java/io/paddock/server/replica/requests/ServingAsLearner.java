@@ -135,11 +135,6 @@ public final class ServingAsLearner implements Serving {
     }
 
     @Override
-    public void onSessionOpened(long id) {
-        heard.heard(id, sessions.get(id));
-    }
-
-    @Override
     public void onSessionClosed(long id) {
         heard.closed(id);
         owners.remove(id);
