@@ -271,6 +271,18 @@ class GrayScenarioTest {
         assertThat(leaders()).isEqualTo(before + 1);
     }
 
+    /** The votes of its followers are lost in the cut. Until it has rejoined, the ensemble cannot replace its successor cheaply. */
+    @Test
+    void aLeaderThatWasCutOffForATickRejoinsAsSoonAsItsConnectionsEnd() {
+        start(3, 0);
+        stage.isolate(3);
+        stage.pass(2_500);
+        stage.mend();
+        stage.pass(700);
+        assertThat(stage.peer(3).leads()).isFalse();
+        assertThat(clients.masterOf(3)).isEqualTo(2);
+    }
+
     /** The observer asks only after the vote, and the voters then need 5 s to write the epoch. */
     @Test
     void anObserverThatMissedTheVoteKeepsItsClientsUntilTheLeaderServes() {

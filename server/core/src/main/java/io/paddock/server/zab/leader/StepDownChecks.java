@@ -42,6 +42,8 @@ public final class StepDownChecks {
     private final TreeMap<Long, Long> lastVotesMs = new TreeMap<>();
 
     private long noQuorumSinceMs = NEVER;
+    /** For how long the quorum had been silent when its connections ended. */
+    private long silentBeforeMs;
 
     public StepDownChecks(Self self, Learners learners, ProposalQuorums agreement, Broadcast broadcast, long nowMs) {
         this.self = self;
@@ -96,6 +98,7 @@ public final class StepDownChecks {
                     .values()
                     .removeIf(votedMs -> nowMs - votedMs >= self.options().pingMs());
             noQuorumSinceMs = NEVER;
+            silentBeforeMs = silence.cutOffMs();
             return null;
         }
         if (cutOff) {
@@ -105,11 +108,11 @@ public final class StepDownChecks {
         if (noQuorumSinceMs == NEVER) {
             noQuorumSinceMs = nowMs;
         }
-        if (nowMs - noQuorumSinceMs >= self.options().tickMs()) {
-            return Resignation.failure("no quorum makes progress");
-        }
         if (!self.quorums().isQuorum(sid -> !looksElsewhere(sid)) || blocksElection()) {
             return Resignation.planned("voters " + lookingVoters.keySet() + " are looking for another leader");
+        }
+        if (silentBeforeMs + nowMs - noQuorumSinceMs >= self.options().tickMs()) {
+            return Resignation.failure("no quorum makes progress");
         }
         return null;
     }
