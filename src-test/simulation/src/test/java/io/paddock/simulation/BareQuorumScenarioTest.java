@@ -77,6 +77,16 @@ class BareQuorumScenarioTest {
     }
 
     @Test
+    void votersReplaceAnAppointedSuccessorThatHangs() {
+        stage.boot(1, 2, 3);
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        leader.deliver(() -> leader.replica().participation().transferLeadership(2));
+        stage.await("server 2 takes over", () -> stage.peer(2).replicaRole() instanceof Establishing);
+        stage.peer(2).pause(60_000);
+        requireServiceWithServer1(3);
+    }
+
+    @Test
     void aVoterWaitsForASlowSynchronizationWithAnEstablishedLeader() {
         stage.boot(1, 3);
         stage.leaderOf(1, 3);
