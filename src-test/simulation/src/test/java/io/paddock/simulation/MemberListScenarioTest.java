@@ -187,15 +187,17 @@ class MemberListScenarioTest {
         assertThat(stage.has(stage.leaderOf(1, 2, 3), "/b")).isTrue();
     }
 
-    /** Each side has a quorum, and a best candidate that the other list does not name. */
+    /** Each side has a quorum, and a best candidate that the other list does not name. The order of the first votes matters, so it varies. */
     @Test
     void twoListsThatReplaceAServerDoNotBothDecide() {
-        Stage stage = withData(5);
-        stage.configure(List.of(1L, 3L, 5L), List.of(1L, 2L, 5L));
-        stage.configure(List.of(2L, 4L), List.of(1L, 2L, 4L));
-        stage.boot(1, 2, 4, 5);
-        stage.pass(20_000);
-        assertThat(stage.peer(4).leads() && stage.peer(5).leads()).isFalse();
+        for (long seed = 0; seed < 16; seed++) {
+            Stage stage = withData(new Stage(new Simulation(seed, 5, 0, ZabOptions.of(200, 10, 5), Trace.Told.THE_END)));
+            stage.configure(List.of(1L, 3L, 5L), List.of(1L, 2L, 5L));
+            stage.configure(List.of(2L, 4L), List.of(1L, 2L, 4L));
+            stage.boot(1, 2, 4, 5);
+            stage.pass(20_000);
+            assertThat(stage.peer(4).leads() && stage.peer(5).leads()).isFalse();
+        }
     }
 
     /** A server with a conflicting list prevents an election only while it runs. */
