@@ -191,7 +191,8 @@ class MemberListScenarioTest {
     @Test
     void twoListsThatReplaceAServerDoNotBothDecide() {
         for (long seed = 0; seed < 16; seed++) {
-            Stage stage = withData(new Stage(new Simulation(seed, 5, 0, ZabOptions.of(200, 10, 5), Trace.Told.THE_END)));
+            Stage stage =
+                    withData(new Stage(new Simulation(seed, 5, 0, ZabOptions.of(200, 10, 5), Trace.Told.THE_END)));
             stage.configure(List.of(1L, 3L, 5L), List.of(1L, 2L, 5L));
             stage.configure(List.of(2L, 4L), List.of(1L, 2L, 4L));
             stage.boot(1, 2, 4, 5);
