@@ -87,6 +87,32 @@ class BareQuorumScenarioTest {
     }
 
     @Test
+    void aVoterWaitsForAnAppointedSuccessorThatEveryQuorumNeeds() {
+        stage.boot(1, 2, 3);
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        stage.peer(1).kill("test");
+        leader.reachable(1, false); // The election connection has closed.
+        stage.pass(5_000);
+        leader.deliver(() -> leader.replica().participation().transferLeadership(2));
+        stage.await("server 2 takes over", () -> stage.peer(2).replicaRole() instanceof Establishing);
+        stage.peer(2).pause(6_000);
+        assertThat(stage.leaderOf(2, 3).sid()).isEqualTo(2);
+    }
+
+    @Test
+    void anElectedLeaderThatItsVotersHaveLeftJoinsItsSuccessor() {
+        stage.simulation().world().network().lengthen(20);
+        stage.boot(1, 2, 3);
+        awaitSynchronizationOf2();
+        stage.isolate(3);
+        stage.isolate(2);
+        stage.pass(4_500);
+        stage.mend();
+        stage.pass(3_500);
+        assertThat(stage.simulation().peers().values()).allMatch(SimPeer::serves);
+    }
+
+    @Test
     void aVoterWaitsForASlowSynchronizationWithAnEstablishedLeader() {
         stage.boot(1, 3);
         stage.leaderOf(1, 3);

@@ -292,6 +292,11 @@ public final class FastElection {
         return new TreeSet<>(otherVoters(voter -> !tookPart(voter) || peer(voter).unreachable));
     }
 
+    /** The voters that cannot be connected to now, as far as is known. */
+    public Set<Long> unreachable() {
+        return new TreeSet<>(otherVoters(voter -> peer(voter).unreachable));
+    }
+
     private boolean tookPart(long voter) {
         return peer(voter).inRound != null || peer(voter).report() != null;
     }

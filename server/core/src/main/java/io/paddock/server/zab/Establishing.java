@@ -318,7 +318,7 @@ public final class Establishing implements EnsembleRole {
 
     @Override
     public void onVoteHeard(long sid, long candidate, long nowMs) {
-        lookingVoters.onVote(sid, byOracle || candidate == self.sid() || isHere(sid), nowMs);
+        lookingVoters.onVote(sid, byOracle || candidate == self.sid(), nowMs);
     }
 
     /** Whether no quorum has connected within {@code initLimit}. */

@@ -19,7 +19,7 @@ public final class ElectionBackoff {
     private static final long PAUSE_MS_MIN = 20;
     /** For one that was elected and got no quorum: longer than the others need to elect somebody else meanwhile. */
     private static final long ELECTED_PAUSE_MS_MIN = 320;
-    /** Even half of it outlasts the pauses of the other servers, so that they meet without this one. */
+    /** Even half of this pause outlasts the other servers' pauses, so they can elect a leader without this server. */
     private static final long ELECTED_PAUSE_MS_MAX = 2_000;
     /** Shorter than the time for which an election waits for a better vote. */
     private static final long NEEDED_PAUSE_MS_MAX = 150;

@@ -233,9 +233,9 @@ public final class FailoverPolicy {
             // Only the first silent leader is left early, because all disks may be equally slow. After a full wait, the
             // same leader is left early again.
             long leader = discovering.leader();
-            // An appointment has no votes, so it shows no voter to be absent.
+            // An appointment has no votes, so a missing vote says nothing about a voter.
             boolean appointed = last instanceof Looking looking && looking.appointed() != Looking.NOBODY;
-            Set<Long> absent = appointed ? Set.of() : election.absent();
+            Set<Long> absent = appointed ? election.unreachable() : election.absent();
             joinsBriefly = (silentLeader == Looking.NOBODY || (leader == silentLeader && waitedInFull))
                     && self.quorums().isQuorum(voter -> voter != leader && !absent.contains(voter));
             attempt = new JoinAttempt(self, leader, leader == silentLeader && !joinsBriefly, nowMs);

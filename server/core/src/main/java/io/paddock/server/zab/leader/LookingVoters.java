@@ -95,7 +95,7 @@ public final class LookingVoters {
     /**
      * Whether no quorum is left without the voters that look elsewhere or are absent.
      *
-     * @param came voters that have come, or need not come. One that keeps looking has left again, although its connection may still look open.
+     * @param came voters that have come, or need not come. A voter that keeps looking has left again, although its connection may still look open.
      */
     public boolean leaveNoQuorum(LongPredicate came) {
         return !looking.isEmpty()
