@@ -60,9 +60,12 @@ enum Guarantee {
     /** Paddock's write gap is the length of one outage, and is judged in its own cell. */
     private static double priceOfOutages(Cell cell) {
         Scenario row = cell.row();
-        double outages = row.periodSeconds() == 0 ? 1 : Math.ceil(cell.paddock().median() / row.periodSeconds());
+        double gap = paddock(cell, Measure.WRITE_GAP).median();
         double grace = paddock(cell, Measure.ELECTIONS).median() > 0 ? row.lockSessionSeconds() / 3.0 : 0;
-        return outages * paddock(cell, Measure.WRITE_GAP).median() + grace;
+        // The number of outages follows from the session, so a late lock cannot raise its own limit.
+        double workingSeconds = row.periodSeconds() - gap;
+        double outages = workingSeconds <= 0 ? 1 : Math.ceil((row.lockSessionSeconds() + grace) / workingSeconds);
+        return outages * gap + grace;
     }
 
     private static Series paddock(Cell cell, Measure measure) {
