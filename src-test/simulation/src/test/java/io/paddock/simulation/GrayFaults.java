@@ -2,6 +2,7 @@ package io.paddock.simulation;
 
 import io.paddock.common.protocol.Ping;
 import io.paddock.server.zab.Establishing;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -109,21 +110,29 @@ final class GrayFaults {
 
         working = WorkingLeader.observe(world);
         List<ReturningClient> returning = Stream.generate(
-                        () -> ReturningClient.start(world, working, luck.fork(), (int) luck.between(4_000, 12_000)))
+                        () -> ReturningClient.start(world, working, luck.fork(), drawTimeoutMs(12_000)))
                 .limit(RETURNING_CLIENTS)
                 .toList();
+        List<DeadSession> dead = new ArrayList<>();
         for (long endMs = nowMs() + ms; nowMs() < endMs; ) {
             connectClients();
-            ClientSession dying = connect(newestLeader(), (int) luck.between(4_000, 10_000));
-            DeadSession.of(dying, world, working, conditions.fsyncMs());
+            ClientSession dying = connect(newestLeader(), drawTimeoutMs(10_000));
+            dead.add(DeadSession.of(dying, world, working, conditions.fsyncMs()));
             watch(luck.between(0, 4_000));
             stall(conditions.stall(), luck.between(conditions.stallMsMin(), conditions.stallMsMax()));
         }
         connectClients();
         stall(Stall.LEADER_PAUSES, FAILOVER_MS_MAX);
+        simulation.expect(
+                "L11", LONG_TIMEOUT_MS, () -> dead.stream().allMatch(DeadSession::isExpired), "a dead session remains");
         working.stop();
         returning.forEach(ReturningClient::disconnect);
         clients.values().forEach(ClientSession::disconnect);
+    }
+
+    /** G6 forbids any response if a confirmation takes longer than a third of the timeout. */
+    private int drawTimeoutMs(long msMax) {
+        return (int) luck.between(Math.max(4_000, 3 * (2 * conditions.delayMs() + STEP_MS)), msMax);
     }
 
     private void connectClients() {

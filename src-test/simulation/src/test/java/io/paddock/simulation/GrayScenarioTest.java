@@ -446,7 +446,13 @@ class GrayScenarioTest {
     void briefPeriodsBetweenOutagesAddUpToExpireADeadSession() {
         for (long worksMs : new long[] {200, 600}) {
             start(3, 0);
-            repeatUntilExpired(deadSession(10_000), () -> dropNetwork(2_000, worksMs));
+            DeadSession dead = deadSession(10_000);
+            // The timeout and a tick. L11 alone would allow more, because these periods are as short as its allowance
+            // for heartbeats.
+            for (long workedMs = 0; workedMs < 12_000; workedMs += worksMs) {
+                dropNetwork(2_000, worksMs);
+            }
+            assertThat(dead.isExpired()).as("%s", dead).isTrue();
         }
     }
 

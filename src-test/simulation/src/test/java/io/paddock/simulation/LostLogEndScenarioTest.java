@@ -130,7 +130,7 @@ class LostLogEndScenarioTest {
         Stage stage = withCopiesOfRunningServers(1, 2, 3);
         stage.boot(1, 2, 3);
         stage.await("server 1 discloses its log", () -> !stage.peer(1).isBlank());
-        stage.simulation().world().network().block(3, 1);
+        stage.simulation().world().network().block(1, 3);
         stage.leaderOf(2, 3);
         stage.peer(3).kill("test");
         stage.pass(20_000);

@@ -44,6 +44,17 @@ class MaintenanceScenarioTest {
 
     @Test
     void aBusyClientGetsAResponseToEveryWriteThatTakesEffectInAStop() {
+        stopWithBusyClient();
+    }
+
+    /** Each fsync takes as long as five writes, so the connection is never idle by chance. */
+    @Test
+    void aClientThatIsNeverIdleGetsAResponseToEveryWriteThatTakesEffectInAStop() {
+        stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(10));
+        stopWithBusyClient();
+    }
+
+    private void stopWithBusyClient() {
         ClientSession client = clients.connect(3);
         Set<CommittedHistory.Write> unanswered = new LinkedHashSet<>();
         keepWriting(client, unanswered);

@@ -85,9 +85,7 @@ class PolicyScenarioTest {
 
     @Test
     void aDeferredReadNeedsAGrant() {
-        a.send(TenantRequests.set(LENT));
-        a.send(new GetData(OF_B, false));
-        a.send(TenantRequests.set(LENT));
+        sendInOneBurst(TenantRequests.set(LENT), new GetData(OF_B, false), TenantRequests.set(LENT));
         finish();
     }
 
@@ -171,8 +169,7 @@ class PolicyScenarioTest {
         tenants.settle();
 
         a.expect(Set.of(), Set.copyOf(Tenant.HOMES));
-        List.of(TenantRequests.set(LENT), TenantStage.PASSWORD, new RemoveRecursive(OF_B, 100))
-                .forEach(a::send);
+        sendInOneBurst(TenantRequests.set(LENT), TenantStage.PASSWORD, new RemoveRecursive(OF_B, 100));
         tenants.settle();
         b.send(TenantRequests.set(OF_B.parent()));
         tenants.settle();
@@ -232,6 +229,12 @@ class PolicyScenarioTest {
             a.send(requests.get(kind), "kind " + kind, path);
         }
         finish();
+    }
+
+    /** The server pauses until all requests have arrived, so the last write can overtake the request before it. */
+    private void sendInOneBurst(ClientRequest... requests) {
+        stage.peer(1).pause(50);
+        List.of(requests).forEach(a::send);
     }
 
     private void finish() {

@@ -236,6 +236,19 @@ class SessionClockScenarioTest {
         requireWholeTimeout();
     }
 
+    /** The leader fails before it has collected the client's ping of 450 ms ago. */
+    @Test
+    void anIdleClientWhoseLastPingWasNotReportedHasItsWholeTimeout() {
+        stage = new Stage(3, 0, ServerOptions.SHIPPED.zab());
+        open(1, 2, 3);
+        stage.pass(1_000);
+        awaitHeartbeatOf(3);
+        touchAt(3);
+        stage.pass(TIMEOUT_MS / 3 + 450);
+        killLeader();
+        requireWholeTimeout();
+    }
+
     /** The client's ping interval is longer than the timeout in the log. */
     @Test
     void anIdleClientThatReconnectedWithALongerTimeoutCanReturn() {

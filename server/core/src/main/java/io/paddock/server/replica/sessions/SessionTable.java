@@ -13,7 +13,8 @@ import java.util.function.LongUnaryOperator;
 /**
  * The life of sessions on the peer that may end them (server semantics, section 6.3). Time is cut into buckets of one
  * tick; all sessions of a bucket expire together, so that a session lives between its timeout and its timeout plus one
- * tick after it was last heard. A leader change can add a third of the timeout. Times are those of a {@link SessionClock}.
+ * tick after it was last heard. A leader change can add a third of the timeout, and leave a deadline between two ticks.
+ * Times are those of a {@link SessionClock}.
  *
  * <p>Owned by the replica thread.
  */

@@ -100,7 +100,7 @@ final class Listening {
         }
     }
 
-    /** Moves an open port if a reconfiguration has changed this server's address. Its connections stay. A port that is only ready closes. */
+    /** Moves an open port if a reconfiguration has changed this server's address. Its connections stay. A port that does not accept yet is closed. */
     void followOwnAddress() {
         if (!endpoints.equals(ownEndpoints()) && close()) {
             open(port);
