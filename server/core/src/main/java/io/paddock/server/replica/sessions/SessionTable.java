@@ -211,12 +211,15 @@ public final class SessionTable {
      * An idle client was silent for up to a ping interval when its leader failed, and still gets a whole timeout to return. The interval does not
      * change the session's age, so several leader changes add it only once.
      *
-     * <p>The last ping may not have been reported, which takes a quarter of a tick by default. That quarter replaces the rounding here: a whole tick on
-     * top of the reports' delays would free a dead client's locks too late (L11).
+     * <p>An older session is probably dead, or its last ping was not reported, which takes a quarter of a tick by default. It gets that quarter instead
+     * of the rounding, which leaves the rest of the tick for the heartbeats that failovers lose (L11).
      */
     private void awaitReturn(Session session, long lastActiveMs, long servedSinceMs) {
-        long byAgeMs = lastActiveMs + pingIntervalMs(session.timeoutMs) + session.timeoutMs + tickMs / 4;
-        long deadlineMs = Math.min(bucketOf(servedSinceMs + session.timeoutMs), byAgeMs);
+        long pingDueMs = lastActiveMs + pingIntervalMs(session.timeoutMs);
+        long deadlineMs = bucketOf(servedSinceMs + session.timeoutMs);
+        if (pingDueMs < servedSinceMs) {
+            deadlineMs = Math.min(deadlineMs, pingDueMs + session.timeoutMs + tickMs / 4);
+        }
         if (!session.closing && deadlineMs != session.bucketMs) {
             moveTo(session, deadlineMs);
         }

@@ -140,7 +140,7 @@ class SessionTableTest {
     }
 
     @ParameterizedTest(name = "{0} ms old when the leader began: expires at {1}")
-    @CsvSource({"-5000, 7000", "0, 7000", "1250, 7000", "2000, 6250", "6000, 2250", "9000, -750"})
+    @CsvSource({"-5000, 7000", "0, 7000", "2000, 7000", "2001, 6249", "6000, 2250", "9000, -750"})
     void anInheritedSessionExpiresAtFourThirdsOfItsTimeoutOrOneTimeoutAfterTheStart(long ageMs, long deadlineMs) {
         table.add(1, 6000, null, 0);
         table.inherit(id -> -ageMs);
