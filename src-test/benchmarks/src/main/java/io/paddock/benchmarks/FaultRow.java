@@ -6,6 +6,7 @@ import static io.paddock.benchmarks.faultreport.Scenario.Trait.IMAGE_LIMITS;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.IN_MANUAL;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.ISOLATES;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.LONG;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.PAUSES_LEADER;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.PROXIES;
 
 import io.paddock.benchmarks.faultreport.Scenario;
@@ -40,10 +41,16 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
             row("leader-killed", "Leader killed", NOTHING, KILL_LEADER, CPU_BOUND, IN_MANUAL),
             row("leader-stopped", "Leader stopped with SIGTERM", NOTHING, e -> e.signal(e.leader(), "TERM"), CPU_BOUND),
             row("leader-hung", "Leader hangs", NOTHING, HANG_LEADER, LONG, IN_MANUAL),
-            row("pause-1.5s", "Leader pauses for 1.5 s", NOTHING, pauseLeader(1500)),
-            row("pause-3s", "Leader pauses for 3 s", NOTHING, pauseLeader(3000)),
-            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000), IN_MANUAL),
-            row("pause-five-voters", "Five voters; leader pauses for 5 s", NOTHING, pauseLeader(5000), FIVE_VOTERS),
+            row("pause-1.5s", "Leader pauses for 1.5 s", NOTHING, pauseLeader(1500), PAUSES_LEADER),
+            row("pause-3s", "Leader pauses for 3 s", NOTHING, pauseLeader(3000), PAUSES_LEADER),
+            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000), PAUSES_LEADER, IN_MANUAL),
+            row(
+                    "pause-five-voters",
+                    "Five voters; leader pauses for 5 s",
+                    NOTHING,
+                    pauseLeader(5000),
+                    PAUSES_LEADER,
+                    FIVE_VOTERS),
             row(
                     "pause-no-new-connections",
                     "SYNs dropped; leader pauses for 1.6 s",
@@ -98,6 +105,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     NOTHING,
                     7,
                     e -> e.pause(e.findLeader(), 1600),
+                    PAUSES_LEADER,
                     LONG,
                     IN_MANUAL),
             recurring(
@@ -171,7 +179,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     NOTHING,
                     e -> e.dropPacketsBetween(e.follower(), e.leader()),
                     ISOLATES),
-            slowDisks("fsync-pause", "Fsyncs of 1 s; leader pauses for 1.6 s", 1000, pauseLeader(1600)),
+            slowDisks("fsync-pause", "Fsyncs of 1 s; leader pauses for 1.6 s", 1000, pauseLeader(1600), PAUSES_LEADER),
             slowDisks(
                     "fsync-follower-killed", "Fsyncs of 1.8 s; follower killed", 1800, KILL_FOLLOWER, LONG, IN_MANUAL),
             slowDisks("fsync-leader-killed", "Fsyncs of 2.6 s; leader killed", 2600, KILL_LEADER, LONG),

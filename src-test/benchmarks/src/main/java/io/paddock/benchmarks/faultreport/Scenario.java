@@ -20,6 +20,8 @@ public record Scenario(String name, String title, int fsyncMs, int periodSeconds
         PROXIES,
         /** A running server is cut off from the leader or from a quorum, and no election can help it. */
         ISOLATES,
+        /** The leader pauses. When it resumes, it cannot tell at first whether it is cut off. */
+        PAUSES_LEADER,
         /** At least one product needs much more than a session timeout to finish the row. */
         LONG,
         /** The outage is so short that its length depends mostly on free CPU time. */

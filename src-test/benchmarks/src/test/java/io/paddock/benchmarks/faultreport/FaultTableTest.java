@@ -85,6 +85,24 @@ class FaultTableTest {
         assertOneLoss(CUT_OFF, reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, G6", "5, unexplained"})
+    void aPauseExplainsTheShortIdleSessionsOfOneServer(String disconnected, String reason) throws IOException {
+        Scenario pause = new Scenario("pause", "Pause", 0, 0, Set.of(Trait.PAUSES_LEADER));
+        plant(pause, Measure.IDLE_DISCONNECTED, "0", disconnected);
+
+        assertOneLoss(pause, reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, G6", "7.1, unexplained"})
+    void aRefusedReconnectExplainsOneMoreSecond(String wait, String reason) throws IOException {
+        plant(CUT_OFF, Measure.BUSY_DISCONNECTED, "3", "3");
+        plant(CUT_OFF, Measure.WRITER_WAIT, "5", wait);
+
+        assertOneLoss(CUT_OFF, reason);
+    }
+
     @Test
     void mutingExplainsNothingIfNoServerIsCutOff() throws IOException {
         plant(PLAIN, Measure.WRITE_GAP, "10", "10");
