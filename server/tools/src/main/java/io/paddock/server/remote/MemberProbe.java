@@ -7,6 +7,8 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.PeerReport;
 import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.verdict.Outcome;
+import io.paddock.server.admin.verdict.Parallel;
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,6 +3,7 @@ package io.paddock.server.remote;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.verdict.Outcome;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.MemberProbe.Reply;

@@ -2,6 +2,7 @@ package io.paddock.server.remote;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.PeerFacts;
+import io.paddock.server.admin.verdict.Parallel;
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,6 +3,9 @@ package io.paddock.server.remote;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.client.FourLetterWord;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.verdict.Lag;
+import io.paddock.server.admin.verdict.Outcome;
+import io.paddock.server.admin.verdict.Survey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -11,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -20,7 +24,7 @@ import javax.net.ssl.SSLSocket;
  * @param tls null for plaintext
  * @param timeout for one command
  */
-public record Probe(SSLContext tls, Duration timeout) {
+public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<Member> {
 
     /** Long enough for a server on a busy host. */
     public static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -48,6 +52,23 @@ public record Probe(SSLContext tls, Duration timeout) {
                         () -> statusOf(server), task -> new Thread(task, "paddock-doctor-probe").start()))
                 .toList();
         return responses.stream().map(CompletableFuture::join).toList();
+    }
+
+    @Override
+    public List<Member> askAgain(List<Member> members) {
+        List<Status> statuses = statusOf(members.stream().map(Member::address).toList());
+        return IntStream.range(0, members.size())
+                .mapToObj(i -> members.get(i).withStatus(statuses.get(i)))
+                .toList();
+    }
+
+    /** Measures how far the followers and observers among these servers are behind the leader. */
+    public Lag<Status> lag(Server leader, List<Status> servers) throws InterruptedException {
+        return Lag.measure(
+                statusOf(leader),
+                servers.stream().filter(status -> status.server() != null).toList(),
+                Status::report,
+                earlier -> statusOf(earlier.stream().map(Status::server).toList()));
     }
 
     public Status statusOf(Server server) {
@@ -108,6 +129,11 @@ public record Probe(SSLContext tls, Duration timeout) {
         } catch (IOException e) {
             return "";
         }
+    }
+
+    @Override
+    public String askIfAllowed(Member member, String command) {
+        return askIfAllowed(member.address(), command);
     }
 
     /** Returns the certificate chain that the server presents. Only for a probe with TLS. */

@@ -5,6 +5,8 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.PeerReport;
 import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.status.ZooKeeperVersion;
+import io.paddock.server.admin.verdict.Outcome;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,9 +19,7 @@ public record Status(Server server, ServerStatus report, Outcome outcome, IOExce
 
     public static Status of(Server server, String srvr) {
         ServerStatus report = StatusParser.srvr(srvr);
-        Outcome outcome =
-                report.isRunning() ? Outcome.RESPONDED : srvr.isEmpty() ? Outcome.CLOSED : Outcome.OTHER_PROGRAM;
-        return new Status(server, report, outcome, null);
+        return new Status(server, report, Outcome.of(report, srvr), null);
     }
 
     public static Status failed(Server server, IOException failure) {
@@ -67,18 +67,7 @@ public record Status(Server server, ServerStatus report, Outcome outcome, IOExce
 
     /** Returns a sentence that says why the server is not serving. */
     public String problem() {
-        return switch (outcome) {
-            case RESPONDED -> "The server is running but not serving. It is starting, or has no quorum.";
-            case OTHER_PROGRAM -> "The response is not that of a Paddock or ZooKeeper server.";
-            case CLOSED ->
-                server == null
-                        ? failure.getMessage()
-                        : "The port " + server
-                                + " closed the connection without a response, as a server at its connection limit does.";
-            case TLS_REQUIRED -> "The port requires TLS.";
-            case PLAINTEXT_PORT -> "The port responds in plaintext, but closed the TLS connection.";
-            case UNKNOWN_HOST, NO_ROUTE, REFUSED, TIMED_OUT, SILENT, TLS_FAILED, FAILED -> failure.getMessage();
-        };
+        return outcome.problem(server == null ? null : server.toString(), failure);
     }
 
     /** ZooKeeper 3.4 has no command and no znode that lists the members. */

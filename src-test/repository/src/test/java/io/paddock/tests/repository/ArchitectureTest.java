@@ -76,14 +76,14 @@ class ArchitectureTest {
             clientport -> flow replica session serving access auth tls buffers descriptors config metrics
             peerport   -> space zab election ensemble storage auth tls buffers descriptors config metrics
             journal    -> session
-            admin      -> access policy read journal storage tree space export ensemble zab replica tls descriptors config metrics
+            admin      -> access policy read journal storage tree space export ensemble zab replica session.password tls descriptors config metrics
             export     -> tree
             """;
 
     private static final String TOOLS = """
             toolkit -> storage tree txn
             backup  -> storage tree txn export
-            remote  -> admin config ensemble runtime session.password zab
+            remote  -> admin config ensemble runtime zab
             """;
 
     /** They may use whatever their module can see. */

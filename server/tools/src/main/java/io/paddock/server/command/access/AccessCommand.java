@@ -2,6 +2,7 @@ package io.paddock.server.command.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.paddock.server.admin.verdict.PolicyComparison;
 import io.paddock.server.command.access.Applications.Application;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
@@ -12,7 +13,6 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Observations.Row;
 import io.paddock.server.remote.Members;
-import io.paddock.server.remote.PolicyComparison;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.paddock.server.command.member;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.verdict.Outcome;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Peer.ClientAddress;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
-import io.paddock.server.remote.Outcome;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.util.List;

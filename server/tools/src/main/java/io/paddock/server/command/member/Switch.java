@@ -3,6 +3,7 @@ package io.paddock.server.command.member;
 import io.paddock.client.ClientException;
 import io.paddock.client.Reconfiguration;
 import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.verdict.Lag;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -11,9 +12,9 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
-import io.paddock.server.remote.Lag;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
@@ -120,10 +121,11 @@ final class Switch implements Subcommand {
         } else if (leaders.size() != 1 || !expected.isVoter(leaders.get(0).id())) {
             return "the voters do not show exactly one leader on their client ports";
         }
-        Lag lag = Lag.measure(
-                leaders.get(0).address(),
-                chosen.stream().map(Member::status).toList(),
-                members.settings().probe());
+        Lag<Status> lag = members.settings()
+                .probe()
+                .lag(
+                        leaders.get(0).address(),
+                        chosen.stream().map(Member::status).toList());
         if (lag.leader().mode() != Mode.LEADER) {
             return leaders.get(0).name() + " no longer responds as the leader";
         }

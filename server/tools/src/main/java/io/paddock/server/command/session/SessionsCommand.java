@@ -1,6 +1,7 @@
 package io.paddock.server.command.session;
 
 import io.paddock.server.admin.sessions.SessionCommands;
+import io.paddock.server.admin.verdict.Parallel;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -11,7 +12,6 @@ import io.paddock.server.journal.ClientLoad;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Members;
-import io.paddock.server.remote.Parallel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

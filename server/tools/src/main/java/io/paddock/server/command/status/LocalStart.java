@@ -1,6 +1,7 @@
 package io.paddock.server.command.status;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.verdict.ServerRow;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class LocalStart {
             return rows.stream()
                     .map(row -> progress != null
                                     && !row.isRunning()
-                                    && address.equals(row.member().address())
+                                    && address.toString().equals(row.member().clientAddress())
                             ? row.starting(progress)
                             : row)
                     .toList();

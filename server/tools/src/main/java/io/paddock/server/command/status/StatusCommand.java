@@ -2,6 +2,10 @@ package io.paddock.server.command.status;
 
 import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.status.Space.Resource;
+import io.paddock.server.admin.verdict.SecretComparison;
+import io.paddock.server.admin.verdict.ServerRow;
+import io.paddock.server.admin.verdict.Survey;
+import io.paddock.server.admin.verdict.Verdict;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -11,7 +15,6 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.remote.Members;
-import io.paddock.server.remote.SecretComparison;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +70,8 @@ public final class StatusCommand implements Subcommand {
         }
         while (true) {
             Members members = search.findAll();
-            List<ServerRow> rows = LocalStart.addTo(new Survey(members, search.probe()).rows(), terminal);
+            List<ServerRow> rows =
+                    LocalStart.addTo(new Survey<>(members.list(), members.ensemble(), search.probe()).rows(), terminal);
             Verdict verdict = Verdict.of(rows, members.ensemble());
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             if (json) {
@@ -82,7 +86,11 @@ public final class StatusCommand implements Subcommand {
                 secrets(rows).remarks().forEach(terminal::println);
             }
             if (!watch) {
-                return verdict.exit();
+                return switch (verdict.state()) {
+                    case HEALTHY -> Exit.OK;
+                    case DEGRADED -> Exit.WARNING;
+                    case CRITICAL -> Exit.CRITICAL;
+                };
             }
             terminal.flush();
             TimeUnit.SECONDS.sleep(intervalS);
@@ -109,10 +117,10 @@ public final class StatusCommand implements Subcommand {
         }
         table.print(terminal);
         terminal.println();
-        terminal.println(verdict.state().toUpperCase(Locale.ROOT) + ": " + verdict.summary());
+        terminal.println(verdict.state().name() + ": " + verdict.summary());
         verdict.problems().forEach(problem -> terminal.println("- " + problem));
         rows.forEach(row -> row.member().remarks().forEach(terminal::println));
-        if (rows.stream().anyMatch(row -> row.role().isActive() && row.member().status() == null)) {
+        if (rows.stream().anyMatch(row -> row.role().isActive() && !row.member().wasAsked())) {
             terminal.println("Some client ports are not in the server.N lines. Add them to --server for all figures.");
         }
     }
@@ -144,7 +152,7 @@ public final class StatusCommand implements Subcommand {
     private static Map<String, Object> fields(List<ServerRow> rows, Ensemble ensemble, Verdict verdict, Instant now) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("time", now.toString());
-        fields.put("state", verdict.state());
+        fields.put("state", verdict.state().text());
         fields.put("failures_tolerated", verdict.tolerated());
         fields.put("summary", verdict.summary());
         fields.put("problems", verdict.problems());

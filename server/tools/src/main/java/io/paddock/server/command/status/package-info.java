@@ -1,6 +1,6 @@
 /**
  * {@code paddock status}: a table of an ensemble's servers, and a verdict.
  *
- * <p>{@code Survey} queries the servers. {@code Verdict} only computes, with the quorum rule of the core's {@code Ensemble}.
+ * <p>The verdict comes from {@code admin.verdict}, which the console uses too.
  */
 package io.paddock.server.command.status;

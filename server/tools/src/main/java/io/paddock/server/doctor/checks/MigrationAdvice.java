@@ -1,10 +1,10 @@
 package io.paddock.server.doctor.checks;
 
+import io.paddock.server.admin.status.ZooKeeperVersion;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.remote.Status;
-import io.paddock.server.remote.ZooKeeperVersion;
 import java.util.ArrayList;
 import java.util.List;
 

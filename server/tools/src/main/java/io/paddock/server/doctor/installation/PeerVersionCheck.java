@@ -2,6 +2,7 @@ package io.paddock.server.doctor.installation;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.tls.TlsContext;
+import io.paddock.server.admin.status.ZooKeeperVersion;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.checks.Create2Advice;
 import io.paddock.server.doctor.checks.MigrationAdvice;
@@ -12,7 +13,6 @@ import io.paddock.server.remote.Member;
 import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
-import io.paddock.server.remote.ZooKeeperVersion;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.paddock.server.doctor.running;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.Zxid;
+import io.paddock.server.admin.status.ZooKeeperVersion;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
-import io.paddock.server.remote.ZooKeeperVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,9 +2,9 @@ package io.paddock.server.doctor.running;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.Zxid;
+import io.paddock.server.admin.verdict.Lag;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.remote.Lag;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
 import java.util.List;
@@ -23,10 +23,9 @@ final class LagCheck {
         if (leaders.size() != 1) {
             return Set.of();
         }
-        Lag lag = Lag.measure(
+        Lag<Status> lag = probe.lag(
                 leaders.get(0).address(),
-                servers.stream().map(RunningServer::status).toList(),
-                probe);
+                servers.stream().map(RunningServer::status).toList());
         long goal = lag.leader().zxid();
         List<Status> behind = lag.stuck();
         for (Status status : behind) {

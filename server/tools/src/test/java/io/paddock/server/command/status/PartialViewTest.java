@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.status.StatusParser;
-import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.admin.verdict.ServerRow;
+import io.paddock.server.admin.verdict.Survey;
+import io.paddock.server.admin.verdict.Verdict;
+import io.paddock.server.admin.verdict.Verdict.State;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
-import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.Member;
-import io.paddock.server.remote.Members;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,14 +42,12 @@ class PartialViewTest {
             members.add(member(members.size() + 1, response));
         }
 
-        List<ServerRow> rows = new Survey(
-                        new Members(members, THREE, ClientSettings.read(null, new Properties(), "")), new Probe(null))
-                .rows();
+        List<ServerRow> rows = new Survey<>(members, THREE, new Probe(null)).rows();
         Verdict verdict = Verdict.of(rows, THREE);
 
         assertThat(rows).extracting(row -> row.role().name()).containsExactly(roles.split(" ", -1));
         assertThat(verdict.summary() + verdict.problems()).contains(text).doesNotContain("not a quorum");
-        assertThat(verdict.exit()).isEqualTo(Exit.WARNING);
+        assertThat(verdict.state()).isEqualTo(State.DEGRADED);
     }
 
     /** The members have no address, so the survey sends no further commands. */

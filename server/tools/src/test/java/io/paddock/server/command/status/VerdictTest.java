@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.status.Space;
 import io.paddock.server.admin.status.StatusParser;
-import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.admin.verdict.Role;
+import io.paddock.server.admin.verdict.ServerRow;
+import io.paddock.server.admin.verdict.Verdict;
+import io.paddock.server.admin.verdict.Verdict.State;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Status;
@@ -21,20 +24,20 @@ class VerdictTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
-            LEADER FOLLOWER FOLLOWER FOLLOWER FOLLOWER |                        | OK       | 5 of 5 voters are in sync. 2 more voters may fail.
-            LEADER FOLLOWER FOLLOWER FOLLOWER DOWN     |                        | WARNING  | 4 of 5 voters are in sync. 1 more voter may fail.
-            LEADER FOLLOWER FOLLOWER FOLLOWER UNKNOWN  |                        | WARNING  | At least 1 more voter may fail.
-            LEADER FOLLOWER UNREACHABLE                |                        | WARNING  | Whether another server may fail is unknown.
-            LEADER FOLLOWER FOLLOWER                   | group.1=1:2:3 weight.2=3 | OK     | The quorum depends on server 2.
-            LEADER FOLLOWER OBSERVER                   |                        | WARNING  | 2 of 3 voters are in sync.
-            LEADER DOWN                                |                        | WARNING  | 1 of 2 voters is in sync. No further server may fail.
+            LEADER FOLLOWER FOLLOWER FOLLOWER FOLLOWER |                        | HEALTHY  | 5 of 5 voters are in sync. 2 more voters may fail.
+            LEADER FOLLOWER FOLLOWER FOLLOWER DOWN     |                        | DEGRADED | 4 of 5 voters are in sync. 1 more voter may fail.
+            LEADER FOLLOWER FOLLOWER FOLLOWER UNKNOWN  |                        | DEGRADED | At least 1 more voter may fail.
+            LEADER FOLLOWER UNREACHABLE                |                        | DEGRADED | Whether another server may fail is unknown.
+            LEADER FOLLOWER FOLLOWER                   | group.1=1:2:3 weight.2=3 | HEALTHY| The quorum depends on server 2.
+            LEADER FOLLOWER OBSERVER                   |                        | DEGRADED | 2 of 3 voters are in sync.
+            LEADER DOWN                                |                        | DEGRADED | 1 of 2 voters is in sync. No further server may fail.
             NOT_SERVING DOWN UNREACHABLE               |                        | CRITICAL | There is no quorum. 1 of 3 voters is running.
             READ_ONLY DOWN DOWN                        |                        | CRITICAL | There is no quorum.
             NOT_SERVING UNKNOWN UNKNOWN                |                        | CRITICAL | but other servers may.
             DOWN DOWN DOWN                             |                        | CRITICAL | No server responds.
             LEADER FOLLOWER STANDALONE                 |                        | CRITICAL | do not share their data: server 1 and server 3.
             """)
-    void theVerdictFollowsTheQuorumRule(String roles, String rule, Exit exit, String summary) {
+    void theVerdictFollowsTheQuorumRule(String roles, String rule, State state, String summary) {
         List<ServerRow> rows = new ArrayList<>();
         StringBuilder members = new StringBuilder(rule == null ? "" : rule.replace(' ', '\n'));
         for (String role : roles.split(" ", -1)) {
@@ -44,7 +47,7 @@ class VerdictTest {
         }
         Verdict verdict = Verdict.of(rows, EnsembleText.read(members.toString()));
         assertThat(verdict.summary()).contains(summary);
-        assertThat(verdict.exit()).isEqualTo(exit);
+        assertThat(verdict.state()).isEqualTo(state);
     }
 
     @Test
@@ -59,23 +62,23 @@ class VerdictTest {
                 .returns(20L, space -> space.tree().percent())
                 .returns(99L, space -> space.disk().percent());
         Verdict low = Verdict.of(List.of(row(1, Role.STANDALONE, StatusParser.used(used))), null);
-        assertThat(low.exit()).isEqualTo(Exit.WARNING);
+        assertThat(low.state()).isEqualTo(State.DEGRADED);
         assertThat(low.problems()).singleElement().asString().contains("Disk of dataLogDir: 9.9 GB");
         Space full = StatusParser.used(used + "Out of disk space: all writes fail, except for deletes.\n");
-        assertThat(Verdict.of(List.of(row(1, Role.STANDALONE, full)), null).exit())
-                .isEqualTo(Exit.CRITICAL);
+        assertThat(Verdict.of(List.of(row(1, Role.STANDALONE, full)), null).state())
+                .isEqualTo(State.CRITICAL);
     }
 
     @Test
     void zooKeeper34IsHealthyOnceItsServersAreNamed() {
         List<ServerRow> rows = new ArrayList<>();
         for (Role role : List.of(Role.LEADER, Role.FOLLOWER, Role.FOLLOWER)) {
-            Member member = row(rows.size(), role, Space.NONE).member();
+            Member member = (Member) row(rows.size(), role, Space.NONE).member();
             Status old =
                     Status.of(member.address(), "Zookeeper version: 3.4.6-1569965, built on\nMode: " + role.text());
             rows.add(new ServerRow(member.withStatus(old), role, null, false, Space.NONE, null));
         }
-        assertThat(Verdict.of(rows, null).exit()).isEqualTo(Exit.OK);
+        assertThat(Verdict.of(rows, null).state()).isEqualTo(State.HEALTHY);
         assertThat(Verdict.of(rows.subList(0, 1), null).problems())
                 .singleElement()
                 .asString()

@@ -1,4 +1,4 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Group;

@@ -1,9 +1,9 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import java.util.Locale;
 
 /** What a server is doing, as far as it can be seen from here. */
-enum Role {
+public enum Role {
     LEADER,
     FOLLOWER,
     OBSERVER,
@@ -19,12 +19,12 @@ enum Role {
     /** Its client port is unknown. */
     UNKNOWN;
 
-    String text() {
+    public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', this == READ_ONLY ? '-' : ' ');
     }
 
     /** Whether the server takes part in writes. */
-    boolean isActive() {
+    public boolean isActive() {
         return this == LEADER || this == FOLLOWER || this == OBSERVER || this == STANDALONE;
     }
 

@@ -1,18 +1,11 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.server.admin.status.Space;
 import io.paddock.server.admin.status.Space.Resource;
-import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.remote.Lag;
-import io.paddock.server.remote.Member;
-import io.paddock.server.remote.MemberComparison;
-import io.paddock.server.remote.Outcome;
-import io.paddock.server.remote.PolicyComparison;
-import io.paddock.server.remote.SecretComparison;
-import io.paddock.server.remote.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,7 +16,17 @@ import java.util.stream.Collectors;
  * @param tolerated how many more servers may fail; a lower bound if some servers are out of reach, and null if it is unknown or there is no quorum
  * @param problems one or two sentences each
  */
-record Verdict(Exit exit, Integer tolerated, String summary, List<String> problems) {
+public record Verdict(State state, Integer tolerated, String summary, List<String> problems) {
+
+    public enum State {
+        HEALTHY,
+        DEGRADED,
+        CRITICAL;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private record Margin(Integer tolerated, String summary) {}
 
@@ -32,9 +35,9 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     private static final String HEAP_FULL = " See docs/runbooks/heap-full.md.";
 
     /** The ensemble is null for a standalone server, or if the membership is unknown. */
-    static Verdict of(List<ServerRow> rows, Ensemble ensemble) {
+    public static Verdict of(List<ServerRow> rows, Ensemble ensemble) {
         List<String> problems = new ArrayList<>();
-        List<Member> members = rows.stream().map(ServerRow::member).toList();
+        List<SurveyedServer> members = rows.stream().map(ServerRow::member).toList();
         MemberComparison.duplicateIds(members)
                 .forEach(problem -> problems.add(problem + " " + MemberComparison.DUPLICATE_ID_REMEDY));
 
@@ -47,12 +50,12 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         Recoveries recoveries = new Recoveries(members);
         String conflict = recoveries.conflict();
         if (conflict != null) {
-            return new Verdict(Exit.CRITICAL, null, conflict, problems);
+            return new Verdict(State.CRITICAL, null, conflict, problems);
         } else if (active.isEmpty()) {
-            return new Verdict(Exit.CRITICAL, null, outage(rows, ensemble), problems);
+            return new Verdict(State.CRITICAL, null, outage(rows, ensemble), problems);
         } else if (leaders.size() > 1) {
             return new Verdict(
-                    Exit.CRITICAL,
+                    State.CRITICAL,
                     null,
                     "These servers each lead or are standalone, so they do not share their data: " + names(leaders)
                             + ". Check --server, and their server.N lines.",
@@ -78,12 +81,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
         if (refusesAll) {
             problems.add(0, "Every serving server is drained, so clients cannot connect.");
         }
-        Exit exit = full != null || refusesAll ? Exit.CRITICAL : problems.isEmpty() ? Exit.OK : Exit.WARNING;
-        return new Verdict(exit, margin.tolerated(), margin.summary() + recoveries.nextStep(ensemble), problems);
-    }
-
-    String state() {
-        return exit == Exit.OK ? "healthy" : exit == Exit.WARNING ? "degraded" : "critical";
+        State state = full != null || refusesAll ? State.CRITICAL : problems.isEmpty() ? State.HEALTHY : State.DEGRADED;
+        return new Verdict(state, margin.tolerated(), margin.summary() + recoveries.nextStep(ensemble), problems);
     }
 
     private static String outage(List<ServerRow> rows, Ensemble ensemble) {
@@ -111,11 +110,10 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
             return new Margin(0, "The server is standalone, so it must not fail.");
         } else if (ensemble == null) {
             if (rows.stream()
-                    .noneMatch(row ->
-                            row.member().isServing() && row.member().status().hidesMembers())) {
+                    .noneMatch(row -> row.member().isServing() && row.member().hidesMembers())) {
                 problems.add(
                         "No server has revealed the membership. "
-                                + (rows.stream().allMatch(row -> row.member().address() == null)
+                                + (rows.stream().allMatch(row -> row.member().clientAddress() == null)
                                         ? "Name a client port in --server."
                                         : "Add conf to 4lw.commands.whitelist, or pass credentials that may read /zookeeper/config."));
             } else if (rows.size() < 3 || rows.stream().noneMatch(row -> row.role() == Role.LEADER)) {
@@ -170,17 +168,17 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     }
 
     /** Returns the server's name at the start of a sentence. */
-    private static String subject(Member member, List<Member> all) {
-        if (member.id() == Member.UNKNOWN_ID) {
+    private static String subject(SurveyedServer member, List<SurveyedServer> all) {
+        if (member.id() == SurveyedServer.UNKNOWN_ID) {
             return member.name();
         }
         boolean isShared =
                 all.stream().filter(other -> other.id() == member.id()).count() > 1;
-        return "Server " + member.id() + (isShared && member.status() != null ? " at " + member.location() : "");
+        return "Server " + member.id() + (isShared && member.wasAsked() ? " at " + member.location() : "");
     }
 
     private static void addProblems(ServerRow row, String name, Ensemble ensemble, List<String> problems) {
-        Member member = row.member();
+        SurveyedServer member = row.member();
         String availability = availability(row);
         if (availability != null) {
             problems.add(name + availability);
@@ -210,8 +208,8 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
 
     /** Returns the rest of a sentence about the server, or null if it is well. */
     private static String availability(ServerRow row) {
-        Member member = row.member();
-        String failure = member.status() == null || member.isRunning() ? "" : " " + failure(row);
+        SurveyedServer member = row.member();
+        String failure = !member.wasAsked() || member.isRunning() ? "" : " " + failure(row);
         return switch (row.role()) {
             case LEADER ->
                 failure.isEmpty()
@@ -232,18 +230,18 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     }
 
     private static String failure(ServerRow row) {
-        Status status = row.member().status();
-        String problem = status.problem() + (status.problem().endsWith(".") ? "" : ".");
-        boolean isElsewhere = row.role().isActive() && status.outcome() == Outcome.REFUSED;
-        return status.server() == null
+        SurveyedServer member = row.member();
+        String problem = member.problem() + (member.problem().endsWith(".") ? "" : ".");
+        boolean isElsewhere = row.role().isActive() && member.outcome() == Outcome.REFUSED;
+        return member.clientAddress() == null
                 ? problem
                 : problem + " "
                         + (isElsewhere
                                 ? "Add the address that its clients use to --server, or open the firewall."
-                                : status.outcome().remedy());
+                                : member.outcome().remedy());
     }
 
-    private static String reason(Member member) {
+    private static String reason(SurveyedServer member) {
         String reason = member.report().reason();
         return reason.isBlank() ? "It is starting, or has no quorum." : reason + (reason.endsWith(".") ? "" : ".");
     }

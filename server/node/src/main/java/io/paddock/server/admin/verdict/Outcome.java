@@ -1,8 +1,9 @@
-package io.paddock.server.remote;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.common.ConnectFailure;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsRequired;
+import io.paddock.server.admin.status.ServerStatus;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -48,7 +49,33 @@ public enum Outcome {
         return this == TLS_REQUIRED || this == PLAINTEXT_PORT || this == TLS_FAILED;
     }
 
-    static Outcome of(IOException failure) {
+    /**
+     * Returns a sentence that says why the server is not serving.
+     *
+     * @param address null if the query went to an AdminServer
+     * @param failure null if the connection has ended normally
+     */
+    public String problem(String address, IOException failure) {
+        return switch (this) {
+            case RESPONDED -> "The server is running but not serving. It is starting, or has no quorum.";
+            case OTHER_PROGRAM -> "The response is not that of a Paddock or ZooKeeper server.";
+            case CLOSED ->
+                address == null
+                        ? failure.getMessage()
+                        : "The port " + address
+                                + " closed the connection without a response, as a server at its connection limit does.";
+            case TLS_REQUIRED -> "The port requires TLS.";
+            case PLAINTEXT_PORT -> "The port responds in plaintext, but closed the TLS connection.";
+            case UNKNOWN_HOST, NO_ROUTE, REFUSED, TIMED_OUT, SILENT, TLS_FAILED, FAILED -> failure.getMessage();
+        };
+    }
+
+    /** For a connection that has ended normally. The report is the parsed response. */
+    public static Outcome of(ServerStatus report, String srvr) {
+        return report.isRunning() ? RESPONDED : srvr.isEmpty() ? CLOSED : OTHER_PROGRAM;
+    }
+
+    public static Outcome of(IOException failure) {
         if (has(failure, TlsRequired.class)) {
             return TLS_REQUIRED;
         } else if (has(failure, TlsProblem.class)) {

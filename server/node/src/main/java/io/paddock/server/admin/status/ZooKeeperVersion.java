@@ -1,4 +1,4 @@
-package io.paddock.server.remote;
+package io.paddock.server.admin.status;
 
 import java.util.Comparator;
 import java.util.stream.Stream;
@@ -10,7 +10,7 @@ public record ZooKeeperVersion(int major, int minor, int patch) {
             .thenComparingInt(ZooKeeperVersion::minor)
             .thenComparingInt(ZooKeeperVersion::patch);
 
-    static ZooKeeperVersion parse(String text) {
+    public static ZooKeeperVersion parse(String text) {
         int[] parts = Stream.of(text.split("\\.")).mapToInt(Integer::parseInt).toArray();
         return new ZooKeeperVersion(parts[0], parts[1], parts[2]);
     }

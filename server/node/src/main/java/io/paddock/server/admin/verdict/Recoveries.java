@@ -1,8 +1,7 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.remote.Member;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.RecoveryId;
 import java.util.Comparator;
@@ -14,7 +13,7 @@ import java.util.stream.Collectors;
  * Compares the recoveries that the servers report. An abandoned attempt can have the highest epoch, so this class advises giving up data only in
  * favour of a recovery that was made to replace it, and is serving. Otherwise the operator must choose.
  */
-record Recoveries(List<Member> members) {
+record Recoveries(List<SurveyedServer> members) {
 
     private static final String RUNBOOK = "docs/runbooks/no-quorum.md";
 
@@ -27,10 +26,10 @@ record Recoveries(List<Member> members) {
         if (newest == null) {
             return null;
         }
-        List<Member> first = serving(member -> servedBy(member).isSame(newest));
-        List<Member> second = serving(member -> !first.contains(member));
+        List<SurveyedServer> first = serving(member -> servedBy(member).isSame(newest));
+        List<SurveyedServer> second = serving(member -> !first.contains(member));
         if (second.isEmpty()) {
-            List<Member> witnesses = serving(member -> member.peer().hearsSecondEnsemble());
+            List<SurveyedServer> witnesses = serving(member -> member.peer().hearsSecondEnsemble());
             return witnesses.isEmpty()
                     ? idleRecovery(first, newest)
                     : "A second ensemble has just been serving, according to " + names(witnesses)
@@ -56,12 +55,12 @@ record Recoveries(List<Member> members) {
     }
 
     /** A recovery that is not serving may be abandoned, or may only lack its quorum. */
-    private String idleRecovery(List<Member> serving, RecoveryId served) {
+    private String idleRecovery(List<SurveyedServer> serving, RecoveryId served) {
         // Servers that report no recovery may have its data all the same.
         long epoch = serving.stream().allMatch(member -> member.peer().history() == null)
                 ? Zxid.epoch(serving.get(0).report().zxid())
                 : 0;
-        List<Member> recovered = members.stream()
+        List<SurveyedServer> recovered = members.stream()
                 .filter(member -> !serving.contains(member)
                         && knownTo(member).follows(served)
                         && knownTo(member).epoch() > epoch)
@@ -73,7 +72,7 @@ record Recoveries(List<Member> members) {
     }
 
     /** ZooKeeper and release 1.0.0 report no recovery, so the epoch of their zxid places them. */
-    private RecoveryId servedBy(Member server) {
+    private RecoveryId servedBy(SurveyedServer server) {
         if (server.peer().history() != null) {
             return server.peer().history().recovery();
         }
@@ -86,21 +85,21 @@ record Recoveries(List<Member> members) {
     }
 
     /** Includes a recovery whose data the server has not received. */
-    private static RecoveryId knownTo(Member member) {
+    private static RecoveryId knownTo(SurveyedServer member) {
         HistoryReport history = member.peer().history();
         return history == null
                 ? RecoveryId.NONE
                 : new RecoveryId(member.peer().recoveredEpoch(), history.recoveryStamp());
     }
 
-    private List<Member> serving(Predicate<Member> condition) {
+    private List<SurveyedServer> serving(Predicate<SurveyedServer> condition) {
         return members.stream()
                 .filter(member -> member.report().hasLeader())
                 .filter(condition)
                 .toList();
     }
 
-    private static String names(List<Member> servers) {
-        return servers.stream().map(Member::name).collect(Collectors.joining(" and "));
+    private static String names(List<SurveyedServer> servers) {
+        return servers.stream().map(SurveyedServer::name).collect(Collectors.joining(" and "));
     }
 }

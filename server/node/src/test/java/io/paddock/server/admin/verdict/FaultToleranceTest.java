@@ -1,4 +1,4 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

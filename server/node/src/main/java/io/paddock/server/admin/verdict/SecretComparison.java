@@ -1,4 +1,4 @@
-package io.paddock.server.remote;
+package io.paddock.server.admin.verdict;
 
 import static io.paddock.server.session.password.SessionPasswords.COMPUTED;
 
@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
  * Compares the servers' session secrets, and reports nothing if no server has one. Servers differ during each step of a rotation. That is a
  * problem only if a server would refuse a password that another server's clients hold.
  */
-public record SecretComparison(List<Member> members) {
+public record SecretComparison(List<? extends SurveyedServer> members) {
 
     /** Global and local sessions together. */
     public record Counts(long protectedSessions, long unprotectedSessions) {}
 
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
-        for (Member member : known()) {
-            List<Member> issuers = known().stream()
+        for (SurveyedServer member : known()) {
+            List<SurveyedServer> issuers = known().stream()
                     .filter(other -> !accepted(member).containsAll(inUse(secret(other))))
                     .toList();
             if (!issuers.isEmpty()) {
@@ -42,7 +42,7 @@ public record SecretComparison(List<Member> members) {
         if (members.stream().allMatch(member -> secret(member) == null)) {
             return List.of();
         }
-        Map<String, List<Member>> bySecrets = members.stream()
+        Map<String, List<SurveyedServer>> bySecrets = members.stream()
                 .collect(Collectors.groupingBy(SecretComparison::describe, LinkedHashMap::new, Collectors.toList()));
         List<String> remarks = new ArrayList<>();
         if (bySecrets.size() == 1) {
@@ -53,7 +53,7 @@ public record SecretComparison(List<Member> members) {
         }
         Counts counts = counts();
         if (counts != null) {
-            List<Member> open = acceptingComputed();
+            List<SurveyedServer> open = acceptingComputed();
             remarks.add("Sessions: " + counts.protectedSessions + " protected, " + counts.unprotectedSessions
                     + " unprotected." + (open.isEmpty() ? "" : " Computed passwords work on " + names(open) + "."));
         }
@@ -97,37 +97,37 @@ public record SecretComparison(List<Member> members) {
         return server.sessions() != null && server.sessions().globalProtected() > 0 ? server.accepted() : List.of();
     }
 
-    private List<Member> acceptingComputed() {
+    private List<SurveyedServer> acceptingComputed() {
         return known().stream()
                 .filter(member -> accepted(member).contains(COMPUTED))
                 .toList();
     }
 
-    private List<Member> known() {
-        return members.stream().filter(SecretComparison::isKnown).toList();
+    private List<SurveyedServer> known() {
+        return List.copyOf(members.stream().filter(SecretComparison::isKnown).toList());
     }
 
     /** Only the client port shows a server's secrets. */
-    private static boolean isKnown(Member member) {
-        return secret(member) != null || (member.isServing() && member.address() != null);
+    private static boolean isKnown(SurveyedServer member) {
+        return secret(member) != null || (member.isServing() && member.clientAddress() != null);
     }
 
-    private static String describe(Member member) {
+    private static String describe(SurveyedServer member) {
         if (secret(member) != null) {
             return secret(member).secrets();
         }
         return isKnown(member) ? "no sessionSecretFile, or ZooKeeper or an earlier release" : "unknown";
     }
 
-    private static List<String> accepted(Member member) {
+    private static List<String> accepted(SurveyedServer member) {
         return secret(member) == null ? List.of(COMPUTED) : secret(member).accepted();
     }
 
-    private static SecretStatus secret(Member member) {
+    private static SecretStatus secret(SurveyedServer member) {
         return member.peer().secret();
     }
 
-    private static String names(List<Member> servers) {
-        return servers.stream().map(Member::name).collect(Collectors.joining(" and "));
+    private static String names(List<SurveyedServer> servers) {
+        return servers.stream().map(SurveyedServer::name).collect(Collectors.joining(" and "));
     }
 }

@@ -1,4 +1,4 @@
-package io.paddock.server.remote;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.server.admin.policy.PolicyStatus;
 import java.util.ArrayList;
@@ -11,10 +11,10 @@ public final class PolicyComparison {
     private PolicyComparison() {}
 
     /** Returns nothing if no server has a policy. Only the client port shows a server's policy. */
-    public static List<String> problems(List<Member> members) {
+    public static List<String> problems(List<? extends SurveyedServer> members) {
         List<String> problems = new ArrayList<>();
         Map<String, String> serversByPolicy = new LinkedHashMap<>();
-        for (Member member : members) {
+        for (SurveyedServer member : members) {
             PolicyStatus policy = member.peer().policy();
             if (policy != null) {
                 String text = (policy.enforced() ? "enforce " : "audit ") + policy.fingerprint();
@@ -24,7 +24,7 @@ public final class PolicyComparison {
                     problems.add("The access policy file of " + member.name()
                             + " cannot be loaded, so that server would not start again. Its log names the cause.");
                 }
-            } else if (member.isServing() && member.address() != null) {
+            } else if (member.isServing() && member.clientAddress() != null) {
                 problems.add("No access policy restricts the clients of " + member.name()
                         + ". It lacks accessPolicyFile, or runs ZooKeeper or an earlier release.");
             }

@@ -1,92 +1,98 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.Space;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.remote.Lag;
-import io.paddock.server.remote.Member;
-import io.paddock.server.remote.Members;
-import io.paddock.server.remote.Outcome;
-import io.paddock.server.remote.Parallel;
-import io.paddock.server.remote.Probe;
-import io.paddock.server.remote.Status;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Completes the members' first responses with their lag, their use of space, and the leader's view. Used once, by one thread. */
-final class Survey {
+public final class Survey<S extends SurveyedServer> {
+
+    /** Sends four-letter commands to servers that have a client address. Thread-safe. */
+    public interface Queries<S> {
+
+        /** Returns the time limit of one command. */
+        Duration timeout();
+
+        /** Returns an empty string if the server does not respond, or does not allow the command. */
+        String askIfAllowed(S server, String command);
+
+        /** Returns the servers, each with a new response to {@code srvr} and its previous response to {@code peer}. */
+        List<S> askAgain(List<S> servers);
+    }
 
     /** @param inSync what a leader knows of the other servers, by ID; it covers servers that are out of reach from here */
     private record Details(Space usage, Map<Long, Boolean> inSync) {
         static final Details NONE = new Details(Space.NONE, Map.of());
     }
 
-    private final List<Member> members;
+    private final List<S> members;
     private final Ensemble ensemble;
-    private final Probe probe;
+    private final Queries<S> queries;
 
-    Survey(Members members, Probe probe) {
-        this.members = members.list();
-        this.ensemble = members.ensemble();
-        this.probe = probe;
+    /** The ensemble is null for a standalone server, or if the membership is unknown. */
+    public Survey(List<S> members, Ensemble ensemble, Queries<S> queries) {
+        this.members = members;
+        this.ensemble = ensemble;
+        this.queries = queries;
     }
 
-    List<ServerRow> rows() throws InterruptedException {
+    public List<ServerRow> rows() throws InterruptedException {
         List<Details> details = Parallel.map(
-                members, probe.timeout().multipliedBy(3), this::details, (member, failure) -> Details.NONE);
-        List<Member> leaders = members.stream().filter(Survey::isLeader).toList();
-        Member leader = leaders.size() == 1 ? leaders.get(0) : null;
+                members, queries.timeout().multipliedBy(3), this::details, (member, failure) -> Details.NONE);
+        List<S> leaders = members.stream().filter(Survey::isLeader).toList();
+        S leader = leaders.size() == 1 ? leaders.get(0) : null;
         Map<Long, Boolean> view =
                 leader == null ? Map.of() : details.get(members.indexOf(leader)).inSync();
-        Lag lag = leader == null || leader.address() == null
+        Lag<S> lag = leader == null || leader.clientAddress() == null
                 ? null
                 : Lag.measure(
-                        leader.address(),
+                        queries.askAgain(List.of(leader)).get(0),
                         members.stream()
-                                .map(Member::status)
-                                .filter(Objects::nonNull)
+                                .filter(member -> member.clientAddress() != null)
                                 .toList(),
-                        probe);
+                        SurveyedServer::report,
+                        queries::askAgain);
         List<ServerRow> rows = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
-            Member member = lag == null ? members.get(i) : refreshed(members.get(i), lag);
+            S member = lag == null ? members.get(i) : refreshed(members.get(i), lag);
             Role role = role(member, view);
             boolean hasLag = lag != null && member.isServing() && role.isActive() && role != Role.STANDALONE;
             rows.add(new ServerRow(
                     member,
                     role,
-                    hasLag ? lag.of(member.status().zxid()) : null,
+                    hasLag ? lag.of(member.report().zxid()) : null,
                     hasLag
                             && lag.stuck().stream()
-                                    .anyMatch(status -> status.server().equals(member.address())),
+                                    .anyMatch(stuck -> stuck.clientAddress().equals(member.clientAddress())),
                     details.get(i).usage(),
                     null));
         }
         return rows;
     }
 
-    private Details details(Member member) {
-        if (!member.isServing() || member.address() == null) {
+    private Details details(S member) {
+        if (!member.isServing() || member.clientAddress() == null) {
             return Details.NONE;
         }
         // ZooKeeper takes an unknown command for a length.
-        boolean isPaddock = member.status().isPaddock();
-        String used = isPaddock ? probe.askIfAllowed(member.address(), "used") : "";
-        String metrics = used.isEmpty() ? probe.askIfAllowed(member.address(), "mntr") : "";
+        boolean isPaddock = member.report().isPaddock() && member.report().version() != null;
+        String used = isPaddock ? queries.askIfAllowed(member, "used") : "";
+        String metrics = used.isEmpty() ? queries.askIfAllowed(member, "mntr") : "";
         Space usage = used.isEmpty()
                 ? Space.ofTree(StatusParser.metric("approximate_data_size", metrics))
                 : StatusParser.used(used);
         Map<Long, Boolean> inSync = new HashMap<>();
         // The first response is older than the timeout of a silent server, which the leader may have dropped since.
         EnsembleView view = isPaddock && isLeader(member)
-                ? StatusParser.peer(probe.askIfAllowed(member.address(), "peer"))
-                        .view()
+                ? StatusParser.peer(queries.askIfAllowed(member, "peer")).view()
                 : null;
         if (view != null) {
             for (EnsembleView.Member learner : view.members()) {
@@ -104,28 +110,27 @@ final class Survey {
         return new Details(usage, inSync);
     }
 
-    private static Member refreshed(Member member, Lag lag) {
+    private S refreshed(S member, Lag<S> lag) {
         return Stream.concat(Stream.of(lag.leader()), lag.learners().stream())
-                .filter(status -> status.server().equals(member.address()))
+                .filter(newer ->
+                        newer.id() == member.id() && newer.clientAddress().equals(member.clientAddress()))
                 .findFirst()
-                .map(member::withStatus)
                 .orElse(member);
     }
 
-    private Role role(Member member, Map<Long, Boolean> view) {
-        Status status = member.status();
+    private Role role(S member, Map<Long, Boolean> view) {
         if (member.isRunning()) {
-            return Role.valueOf(status.mode().name());
+            return Role.valueOf(member.report().mode().name());
         }
         Boolean inSync = view.get(member.id());
         if (Boolean.TRUE.equals(inSync)) {
             return ensemble == null || ensemble.isVoter(member.id()) ? Role.FOLLOWER : Role.OBSERVER;
         } else if (isFollowed(member)) {
             return Role.LEADER;
-        } else if (inSync != null || (isRefused(status) && mayRefusingServersBeDown())) {
+        } else if (inSync != null || (isRefused(member) && mayRefusingServersBeDown())) {
             return Role.DOWN;
         }
-        return status == null ? Role.UNKNOWN : Role.UNREACHABLE;
+        return member.wasAsked() ? Role.UNREACHABLE : Role.UNKNOWN;
     }
 
     /**
@@ -136,8 +141,7 @@ final class Survey {
         if (ensemble == null || members.stream().noneMatch(Survey::hasQuorum)) {
             return true;
         }
-        List<Member> rest =
-                members.stream().filter(member -> !isRefused(member.status())).toList();
+        List<S> rest = members.stream().filter(member -> !isRefused(member)).toList();
         boolean isLeaderKnown = members.stream().anyMatch(this::isFollowed);
         return ensemble.isQuorum(id -> rest.stream().anyMatch(member -> member.id() == id))
                 && rest.stream()
@@ -145,11 +149,11 @@ final class Survey {
                                 member -> isLeaderKnown ? isFollowed(member) : isLeader(member) || !member.isRunning());
     }
 
-    private static boolean hasQuorum(Member member) {
+    private static boolean hasQuorum(SurveyedServer member) {
         return member.report().mode().hasQuorum();
     }
 
-    private boolean isFollowed(Member member) {
+    private boolean isFollowed(S member) {
         return members.stream().noneMatch(Survey::isLeader)
                 && members.stream()
                         .filter(Survey::hasQuorum)
@@ -157,11 +161,11 @@ final class Survey {
                         .anyMatch(view -> view != null && view.leader() == member.id());
     }
 
-    private static boolean isRefused(Status status) {
-        return status != null && status.outcome() == Outcome.REFUSED;
+    private static boolean isRefused(SurveyedServer member) {
+        return member.outcome() == Outcome.REFUSED;
     }
 
-    private static boolean isLeader(Member member) {
+    private static boolean isLeader(SurveyedServer member) {
         return member.report().mode() == Mode.LEADER;
     }
 }

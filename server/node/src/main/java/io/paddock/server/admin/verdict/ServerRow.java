@@ -1,8 +1,7 @@
-package io.paddock.server.command.status;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.status.Space;
-import io.paddock.server.remote.Member;
 import io.paddock.server.zab.history.HistoryReport;
 
 /**
@@ -13,13 +12,13 @@ import io.paddock.server.zab.history.HistoryReport;
  * @param isStuck it has not caught up with the leader in time
  * @param progress of a server that is {@linkplain Role#STARTING starting}; otherwise null
  */
-record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usage, String progress) {
+public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isStuck, Space usage, String progress) {
 
-    ServerRow starting(String newProgress) {
+    public ServerRow starting(String newProgress) {
         return new ServerRow(member, Role.STARTING, null, false, usage, newProgress);
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return member.isRunning() || role == Role.STARTING;
     }
 
@@ -30,20 +29,20 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usag
                 && usage.resources().stream().noneMatch(Space.Resource::isHeap);
     }
 
-    Long id() {
-        return member.id() == Member.UNKNOWN_ID ? null : member.id();
+    public Long id() {
+        return member.id() == SurveyedServer.UNKNOWN_ID ? null : member.id();
     }
 
-    String address() {
-        if (member.address() != null) {
-            return member.address().toString();
+    public String address() {
+        if (member.clientAddress() != null) {
+            return member.clientAddress();
         }
         return member.url() == null
                 ? null
                 : member.url().getScheme() + "://" + member.url().getAuthority();
     }
 
-    String product() {
+    public String product() {
         if (member.report().isPaddock()) {
             return "Paddock";
         }
@@ -51,30 +50,30 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Space usag
     }
 
     /** Earlier releases of Paddock report only the ZooKeeper version that they match. */
-    String release() {
+    public String release() {
         return "ZooKeeper".equals(product())
                 ? member.report().version()
                 : member.peer().facts().release();
     }
 
     /** A server that is not serving reports the end of its log, by which an operator chooses the survivor. */
-    String zxid() {
+    public String zxid() {
         HistoryReport history = member.isServing() ? null : member.peer().history();
         long zxid = history == null ? member.report().zxid() : history.end().zxid();
         return zxid >= 0 ? Zxid.toHex(zxid) : null;
     }
 
-    Long observerLagMs() {
+    public Long observerLagMs() {
         return member.peer().observerLagMs() >= 0 ? member.peer().observerLagMs() : null;
     }
 
-    Long znodes() {
+    public Long znodes() {
         return member.report().nodeCount() >= 0 ? member.report().nodeCount() : null;
     }
 
     /** Leaves out the connection that has asked. */
-    Long connections() {
+    public Long connections() {
         long count = member.report().connections();
-        return count < 0 ? null : Math.max(0, count - (member.address() == null ? 0 : 1));
+        return count < 0 ? null : Math.max(0, count - (member.clientAddress() == null ? 0 : 1));
     }
 }

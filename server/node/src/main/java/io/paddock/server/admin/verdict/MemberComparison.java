@@ -1,4 +1,4 @@
-package io.paddock.server.remote;
+package io.paddock.server.admin.verdict;
 
 import io.paddock.server.admin.status.PeerReport;
 import io.paddock.server.ensemble.Ensemble;
@@ -20,19 +20,20 @@ public final class MemberComparison {
     private MemberComparison() {}
 
     /** Returns a sentence for each ID that several running servers have. */
-    public static List<String> duplicateIds(List<Member> members) {
+    public static List<String> duplicateIds(List<? extends SurveyedServer> members) {
         List<String> problems = new ArrayList<>();
-        group(members, member -> member.isRunning() && member.id() != Member.UNKNOWN_ID ? member.id() : null)
+        group(members, member -> member.isRunning() && member.id() != SurveyedServer.UNKNOWN_ID ? member.id() : null)
                 .forEach((id, same) -> {
                     if (same.stream().anyMatch(same.get(0)::isOtherProcessThan)) {
-                        problems.add("Several servers have the ID " + id + ": " + join(same, Member::location) + ".");
+                        problems.add("Several servers have the ID " + id + ": " + join(same, SurveyedServer::location)
+                                + ".");
                     }
                 });
         return problems;
     }
 
     /** Compares the voters and the leader of the servers that have a quorum. */
-    public static List<String> disagreements(List<Member> members) {
+    public static List<String> disagreements(List<? extends SurveyedServer> members) {
         List<String> problems = new ArrayList<>();
         String voters = differences(
                 members,
@@ -59,7 +60,7 @@ public final class MemberComparison {
     }
 
     /** True during an ordinary rolling change of one voter, in which scripts wait for HEALTHY between the restarts. */
-    private static boolean quorumsOverlap(List<Member> members) {
+    private static boolean quorumsOverlap(List<? extends SurveyedServer> members) {
         Set<Ensemble> lists = group(
                         members,
                         member -> member.report().hasLeader() ? member.peer().members() : null)
@@ -72,24 +73,25 @@ public final class MemberComparison {
     }
 
     /** Returns null if all servers that report the value agree. */
-    private static String differences(List<Member> members, Function<PeerReport, Object> value) {
-        Map<Object, List<Member>> groups =
+    private static String differences(List<? extends SurveyedServer> members, Function<PeerReport, Object> value) {
+        Map<Object, List<SurveyedServer>> groups =
                 group(members, member -> member.report().hasLeader() ? value.apply(member.peer()) : null);
         return groups.size() < 2
                 ? null
                 : groups.entrySet().stream()
-                        .map(group -> group.getKey() + " on " + join(group.getValue(), Member::name))
+                        .map(group -> group.getKey() + " on " + join(group.getValue(), SurveyedServer::name))
                         .collect(Collectors.joining("; "));
     }
 
     /** Leaves out the members whose key is null. */
-    private static <K> Map<K, List<Member>> group(List<Member> members, Function<Member, K> key) {
+    private static <K> Map<K, List<SurveyedServer>> group(
+            List<? extends SurveyedServer> members, Function<SurveyedServer, K> key) {
         return members.stream()
                 .filter(member -> key.apply(member) != null)
                 .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static String join(List<Member> members, Function<Member, String> name) {
+    private static String join(List<? extends SurveyedServer> members, Function<SurveyedServer, String> name) {
         return members.stream().map(name).collect(Collectors.joining(" and "));
     }
 }

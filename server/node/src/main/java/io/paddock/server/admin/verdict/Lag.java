@@ -1,0 +1,57 @@
+package io.paddock.server.admin.verdict;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.admin.status.ServerStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * How far servers are behind the leader. The leader is asked first, so the time between two queries never looks like lag.
+ *
+ * @param <S> the caller's type for a server with its response
+ * @param goal the leader's zxid
+ * @param learners the first response of each follower and observer after the leader's
+ * @param stuck the learners that have not reached the leader's zxid within {@link #CATCH_UP}; under load the zxids always differ for a moment
+ */
+public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
+
+    public static final Duration CATCH_UP = Duration.ofSeconds(1);
+
+    private static final long POLL_MS = 100;
+
+    /**
+     * Ignores the servers that are neither followers nor observers.
+     *
+     * @param leader its response, which has just arrived
+     * @param askAgain returns a new response of each server
+     */
+    public static <S> Lag<S> measure(
+            S leader, List<S> servers, Function<S, ServerStatus> report, UnaryOperator<List<S>> askAgain)
+            throws InterruptedException {
+        long goal = report.apply(leader).zxid();
+        Predicate<S> isBehind = server -> isGoal(goal) && report.apply(server).zxid() < goal;
+        long deadline = System.nanoTime() + CATCH_UP.toNanos();
+        List<S> learners = askAgain.apply(servers.stream()
+                .filter(server -> report.apply(server).mode().isLearner())
+                .toList());
+        List<S> behind = learners.stream().filter(isBehind).toList();
+        while (!behind.isEmpty() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL_MS);
+            behind = askAgain.apply(behind).stream().filter(isBehind).toList();
+        }
+        return new Lag<>(leader, goal, learners, behind);
+    }
+
+    /** Returns the number of transactions between a zxid and the leader's. Those of earlier epochs cannot be counted. */
+    public long of(long zxid) {
+        return isGoal(goal) && zxid < goal ? Zxid.distance(zxid, goal) : 0;
+    }
+
+    /** A new leader reports a zxid that no transaction has. */
+    private static boolean isGoal(long leaderZxid) {
+        return leaderZxid >= 0 && Zxid.counter(leaderZxid) != 0;
+    }
+}
