@@ -102,7 +102,8 @@ for zk_env_file in zookeeper-env.sh java.env; do
   [ "$ZOOCFGDIR" = "${zk_env_file%/*}" ] || require_root_only_conf "$ZOOCFGDIR"
   # The second file may use the path, and may name another file.
   ZOOCFG=${ZOOCFG:-zoo.cfg}
-  case $ZOOCFG in */*) ;; *) ZOOCFG=$ZOOCFGDIR/$ZOOCFG ;; esac
+  # ZooKeeper's scripts also take a path such as ../other/zoo.cfg relative to ZOOCFGDIR.
+  [[ $ZOOCFG == */* && (-e $ZOOCFG || ! -f $ZOOCFGDIR/$ZOOCFG) ]] || ZOOCFG=$ZOOCFGDIR/$ZOOCFG
 done
 set +efu # They may have chosen, too.
 [ "$ZOOCFG" = "$zk_env_config" ] || ZOOCFG_IS_DEFAULT=false

@@ -99,6 +99,9 @@ find_config() {
     */*) config=$1 ;;
     *) config=$ZOOCFGDIR/$1 ;;
   esac
+  # ZooKeeper's script looks for /NAME in ZOOCFGDIR, and for NAME in the working directory if ZOOCFGDIR ends with a slash.
+  [[ -e $config || $1 != /* || $1 == /*/* || ! -f $ZOOCFGDIR$1 ]] || config=$ZOOCFGDIR$1
+  [[ -e $config || $ZOOCFGDIR != */ || ! -f $1 ]] || config=$1
   if has_no_config; then
     guard_defaults
     say INFO "Using config: built-in defaults, because there is no $config"

@@ -5,6 +5,7 @@ import io.paddock.server.admin.http.JsonText;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.files.FileChecks;
+import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;
 import java.io.IOException;
@@ -126,6 +127,10 @@ public final class PurgeMain {
             }
         }
         try {
+            // The snapshots of another directory do not tell which logs this server needs.
+            if (!Files.isSameFile(directories.snapshots(), directories.logs())) {
+                directories.requireSeparateFiles();
+            }
             Retention retention = new Retention(new FileDisk(), directories.snapshots(), directories.logs());
             for (Path file : keep == 1 ? retention.removableButOne() : retention.removable(keep)) {
                 remove(file);
@@ -136,6 +141,10 @@ public final class PurgeMain {
             }
             out.println(summary(keep));
             return 0;
+        } catch (UnusableDirectory e) {
+            err.println("Purge stopped: cannot use the snapshots in " + directories.snapshots() + " with the logs in "
+                    + directories.logs() + ". " + e.getMessage() + " No file was removed.");
+            return 1;
         } catch (IOException e) {
             err.println("Purge stopped: cannot list or read the data files: " + e + ". No file was removed.");
             return 1;

@@ -46,9 +46,14 @@ public record DataDirs(Path snapshots, Path logs) {
         check(logs, LOGS, create);
         check(snapshots, SNAPSHOTS, create);
         if (!snapshots.toString().equals(logs.toString())) {
-            refuseFiles(logs, SnapshotFile::isNamed, "Log directory has snapshot files");
-            refuseFiles(snapshots, LogFile::isNamed, "Snapshot directory has log files");
+            requireSeparateFiles();
         }
+    }
+
+    /** For two different directories: throws {@link UnusableDirectory} if one holds the other's kind of file. */
+    public void requireSeparateFiles() {
+        refuseFiles(logs, SnapshotFile::isNamed, "Log directory has snapshot files");
+        refuseFiles(snapshots, LogFile::isNamed, "Snapshot directory has log files");
     }
 
     /** Returns the path itself if it exists, or else the nearest ancestor that does. A broken link exists. */

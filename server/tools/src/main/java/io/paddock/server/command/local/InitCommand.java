@@ -46,6 +46,7 @@ public final class InitCommand implements Subcommand, Aliased {
     @Override
     public Exit run(Terminal terminal) throws IOException {
         Path file = configFile == null ? defaultFile(terminal) : configFile;
+        myid = myid.strip(); // It may come from a file with CRLF, or from the padded output of a command.
         if (!myid.matches("[0-9]*")) {
             return refuse(terminal, myid + " is not a number: --myid takes one from 1 to 255");
         } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {

@@ -8,11 +8,16 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.runtime.PurgeMain;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -20,6 +25,8 @@ import picocli.CommandLine.ParameterException;
 /** Purges the directories of the local server, which may be running. */
 @Command(name = "purge", header = "Delete old snapshots and transaction logs", exitCodeOnInvalidInput = 1)
 public final class PurgeCommand implements Subcommand, Aliased {
+
+    private static final Pattern DATA_LOG_DIR_LINE = Pattern.compile("(?m)^\\s*dataLogDir=.");
 
     @Option(names = "-n", paramLabel = "COUNT", description = "Keep this many valid snapshots, at least 3, and logs.")
     Integer count;
@@ -49,10 +56,11 @@ public final class PurgeCommand implements Subcommand, Aliased {
     @Override
     public Exit scriptHelp(Terminal terminal) {
         terminal.rawOut().print("""
-                Usage: zkCleanup.sh [--config <conf-dir>] {-n <count> | --keep-one} [--json]
+                Usage: zkCleanup.sh [--config <conf-dir>] [<dataDir>] {-n <count> | --keep-one} [--json]
 
                 Deletes old snapshots and transaction logs. The server may be running.
 
+                  <dataDir>   the snapshot directory; only if zoo.cfg has no dataLogDir
                   -n <count>  keep this many valid snapshots, at least 3, and the logs that they need
                   --keep-one  keep only the newest valid snapshot and the logs after it; for a full disk
                   --json      print the result as JSON, and all other output to standard error
@@ -61,15 +69,38 @@ public final class PurgeCommand implements Subcommand, Aliased {
         return Exit.OK;
     }
 
-    /** ZooKeeper's script leaves the explanation to {@code PurgeTxnLog}. */
+    /** ZooKeeper's script appends its arguments to the configured directories. {@code PurgeTxnLog} accepts them, or explains the mistake. */
     @Override
     public Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException {
         ServerProcess server = ServerProcess.of(terminal);
-        List<String> words = new ArrayList<>(List.of("" + server.dataLogDir(), "" + server.dataDir()));
-        problem.getCommandLine().getParseResult().originalArgs().stream()
+        List<String> words = problem.getCommandLine().getParseResult().originalArgs().stream()
                 .skip(1)
-                .forEach(words::add);
+                .flatMap(PurgeCommand::split)
+                .collect(Collectors.toCollection(ArrayList::new));
         PurgeMain purge = new PurgeMain(terminal.rawOut(), terminal.rawErr(), words.remove("--json"));
+        List<String> directories = List.of("" + server.dataLogDir(), "" + server.dataDir());
+        if (!words.isEmpty() && !words.get(0).startsWith("-") && takesDirectory(server)) {
+            if (ServerProcess.isSame(Path.of(words.get(0)), server.dataDir())) {
+                words.remove(0);
+            } else {
+                directories = List.of("" + server.dataDir());
+            }
+        }
+        words.addAll(0, directories);
         return purge.run(words.toArray(String[]::new)) == 0 ? Exit.OK : Exit.FAILED;
+    }
+
+    /** ZooKeeper's script does not quote its arguments, so it accepts {@code "-n 5"} and drops an empty argument. */
+    private static Stream<String> split(String argument) {
+        return !argument.isEmpty() && new File(argument).isDirectory()
+                ? Stream.of(argument)
+                : Arrays.stream(argument.split("[ \t\n]")).filter(word -> !word.isEmpty());
+    }
+
+    /** If ZooKeeper's script finds no {@code dataLogDir}, it passes only one directory. Its first argument then names the snapshot directory. */
+    private static boolean takesDirectory(ServerProcess server) {
+        Path file = server.config().file();
+        return file == null
+                || !DATA_LOG_DIR_LINE.matcher(ServerProcess.text(file)).find();
     }
 }

@@ -168,7 +168,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
                         && startMs <= file.toFile().lastModified() + 2000);
     }
 
-    private static boolean isSame(Path a, Path b) throws IOException {
+    static boolean isSame(Path a, Path b) throws IOException {
         return a.equals(b) || (b != null && Files.exists(a) && Files.exists(b) && Files.isSameFile(a, b));
     }
 

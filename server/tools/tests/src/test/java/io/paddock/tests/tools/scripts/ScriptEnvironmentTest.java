@@ -235,6 +235,20 @@ class ScriptEnvironmentTest extends WithOneServer {
     }
 
     @Test
+    void aConfigurationFileIsAlsoFoundWhereZooKeepersScriptLooks() throws IOException {
+        String conf = server.file().getParent().toString();
+        assertThat(paddock.zkServer("--config", conf, "version", "/zoo.cfg").err())
+                .contains(server.preamble());
+        assertThat(paddock.zkServer(Map.of("ZOOCFG", "./zoo.cfg"), "--config", conf, "version")
+                        .err())
+                .contains("Using config: " + conf + "/./zoo.cfg\n");
+        String inConf = "cd \"$1\" && \"$0\" --config ../ version zoo.cfg";
+        assertThat(paddock.run(Map.of(), Bash.executable(), "-c", inConf, "" + paddock.script("zkServer.sh"), conf)
+                        .err())
+                .contains("Using config: zoo.cfg\n");
+    }
+
+    @Test
     void theScriptsAreFoundThroughSymbolicLinks() throws IOException {
         Path bin = Files.createSymbolicLink(
                 paddock.base().resolve("linked bin"), paddock.home().resolve("bin"));

@@ -108,6 +108,65 @@ class ZkCleanupScriptTest {
         assertThat(ours.out().lines()).last().asString().matches("Freed [0-9.]+ (bytes|KB) in 6 files\\.");
     }
 
+    /** Without a dataLogDir, ZooKeeper's script passes dataDir for the logs, and then its own arguments. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DIR|-n|3", "DIR/|-n|3", "DIR/.|-n 3", "-n 3", "|-n|3", "DIR|-n|3|"})
+    void theArgumentsOfCronJobsPurge(String arguments) throws IOException {
+        useOneDirectory();
+        Outcome purge = cleanup(arguments.replace("DIR", "" + server.data()).split("\\|", -1));
+        assertThat(purge.exitCode()).as("%s", purge).isZero();
+        assertThat(names(snapshots)).contains("snapshot.30", "log.2b").doesNotContain("snapshot.20", "log.25");
+    }
+
+    @Test
+    void theScriptTakesTheDataDirectory() throws IOException {
+        useOneDirectory();
+        Path theirs = copy(snapshots, paddock.base().resolve("one directory/version-2"));
+        purgeWithApache(theirs.getParent(), theirs.getParent(), "-n", "4");
+        assertThat(script(server.data().toString(), "-n", "4").exitCode()).isZero();
+        assertThat(names(snapshots)).isEqualTo(names(theirs)).doesNotContain("snapshot.10");
+    }
+
+    @Test
+    void theArgumentMayNameTheSnapshotsIfDataDirHasOnlyLogs() throws IOException {
+        fillDirectories();
+        Files.writeString(server.file(), "dataDir=" + logs.getParent() + "\n");
+        assertThat(cleanup(server.data().toString(), "-n", "3").exitCode()).isZero();
+        assertThat(names(snapshots)).containsExactly("snapshot.30", "snapshot.40", "snapshot.50");
+        assertThat(names(logs)).contains("log.2b").doesNotContain("log.25");
+    }
+
+    @Test
+    void theSnapshotsOfAnotherServerRemoveNoLog() throws IOException {
+        useOneDirectory();
+        Path other = Files.createDirectories(paddock.base().resolve("other/version-2"));
+        for (int zxid : new int[] {0x100, 0x200, 0x300, 0x400}) {
+            Files.write(other.resolve("snapshot." + Integer.toHexString(zxid)), snapshotOf(zxid));
+        }
+        List<String> before = names(snapshots);
+        Outcome ours = cleanup(other.getParent().toString(), "-n", "3");
+        Outcome apache = purgeWithApache(server.data(), other.getParent(), "-n", "3");
+        assertThat(ours.exitCode()).isEqualTo(1).isEqualTo(apache.exitCode());
+        assertThat(List.of(ours.err(), apache.err())).allMatch(err -> err.contains("Log directory has snapshot files"));
+        assertThat(names(snapshots)).isEqualTo(before);
+        assertThat(names(other)).hasSize(4);
+    }
+
+    @Test
+    void aDirectoryBesideDataLogDirIsOneTooMany() throws IOException {
+        fillDirectories();
+        Outcome purge = cleanup(server.data().toString(), "-n", "3");
+        assertThat(purge.exitCode()).isEqualTo(1);
+        assertThat(purge.out()).startsWith("Usage:");
+        assertThat(names(snapshots)).hasSize(5);
+    }
+
+    private void useOneDirectory() throws IOException {
+        Files.writeString(server.file(), "dataDir=" + server.data() + "\n");
+        logs = snapshots;
+        fillDirectories();
+    }
+
     @Test
     void jsonIsAloneOnStandardOutput() throws IOException {
         fillDirectories();

@@ -47,6 +47,13 @@ class ZkServerInitializeScriptTest {
         assertThat(server.data().resolve("initialize")).isEmptyFile();
     }
 
+    /** An unset variable in quotes gives an empty argument, at which ZooKeeper's script stops reading. */
+    @Test
+    void anEmptyArgumentEndsTheOptions() throws IOException {
+        assertThat(script("--myid", "", "--configfile=" + server.file(), "--myid", " 3\r", "", "--force"))
+                .isEqualTo(new Outcome(0, "Using myid of 3\n", ""));
+    }
+
     @Test
     void aServerStartsFromThem() throws IOException {
         assertThat(script("--configfile", server.file().toString()))
