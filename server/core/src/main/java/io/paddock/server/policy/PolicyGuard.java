@@ -23,7 +23,7 @@ public final class PolicyGuard {
     /**
      * What a guard has observed.
      *
-     * @param used all attempts of audited clients since the start
+     * @param used all attempts of audited clients since the start, except the console's
      * @param refused the attempts whose answers the current grants have changed, or would have changed
      * @param filtered the clients whose answers lack only what concerns others: events of a recursive watch, or metrics
      * @param started the clients that were audited from the first request of a session
@@ -79,13 +79,18 @@ public final class PolicyGuard {
         return current;
     }
 
+    /** For a client other than the console. */
+    public Subject subject(Subject known, List<AuthId> identities) {
+        return subject(known, identities, false);
+    }
+
     /** Returns {@code known}, which may be null, if it is still valid. */
     @SuppressWarnings("ReferenceEquality") // A connection keeps its list until it authenticates.
-    public Subject subject(Subject known, List<AuthId> identities) {
+    public Subject subject(Subject known, List<AuthId> identities, boolean isConsole) {
         Policy current = policy();
         return known != null && known.policy == current && known.identities == identities
                 ? known
-                : new Subject(current, identities, names(identities), known);
+                : new Subject(current, identities, names(identities), isConsole, known);
     }
 
     private List<String> names(List<AuthId> identities) {
@@ -170,7 +175,7 @@ public final class PolicyGuard {
     }
 
     private void recordUse(Subject client, Action action, Path path, boolean sequential) {
-        if (client.isAudited() && !Grants.isPublic(action, path)) {
+        if (client.countsForDraft() && !Grants.isPublic(action, path)) {
             if (client.used == null) {
                 client.used = used.trieOf(client.names);
             }

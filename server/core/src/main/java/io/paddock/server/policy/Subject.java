@@ -14,6 +14,7 @@ public final class Subject {
 
     final Grants grants;
     final boolean isEnforced;
+    private final boolean isConsole;
     /** The client's trie among the observations of use; null until it is needed. */
     PathNode used;
 
@@ -23,10 +24,11 @@ public final class Subject {
     private final Grants initial;
 
     /** {@code previous} is the connection's last subject, or null. */
-    Subject(Policy policy, List<AuthId> identities, List<String> names, Subject previous) {
+    Subject(Policy policy, List<AuthId> identities, List<String> names, boolean isConsole, Subject previous) {
         this.policy = policy;
         this.identities = identities;
         this.names = names;
+        this.isConsole = isConsole;
         this.grants = policy.grantsOf(identities);
         this.isEnforced = policy.isEnforcedFor(identities);
         this.reloaded = previous != null && (previous.reloaded || !previous.policy.equals(policy));
@@ -62,6 +64,11 @@ public final class Subject {
     /** Whether the policy only observes a client that it could restrict. */
     public boolean isAudited() {
         return !isEnforced && !grants.isUnrestricted();
+    }
+
+    /** Whether a drafted policy should have grants for this client. What an operator does in the console is not what an application needs. */
+    public boolean countsForDraft() {
+        return isAudited() && !isConsole;
     }
 
     public List<String> names() {

@@ -114,6 +114,11 @@ public final class InProcessClient implements AddressedClientLink {
     }
 
     @Override
+    public boolean isConsole() {
+        return true;
+    }
+
+    @Override
     public void send(byte[] bytes, int from, int length) {
         output.raw(bytes, from, length);
     }

@@ -27,7 +27,8 @@ public record ClientGrants(PolicyGuard guard) {
     /** Requires a policy. */
     public Subject subject(Connection connection, List<AuthId> identities) {
         RequestQueue queue = connection.requests();
-        queue.subject = guard.subject(queue.subject, identities);
+        queue.subject =
+                guard.subject(queue.subject, identities, connection.link().isConsole());
         return queue.subject;
     }
 }

@@ -25,6 +25,11 @@ public interface ClientLink extends Transport {
         return false;
     }
 
+    /** Returns true if the client is a page of the web console. */
+    default boolean isConsole() {
+        return false;
+    }
+
     /** Makes {@link #close} behave as {@link #closeOutput}, because the client must receive the last response. */
     default void lingerOnClose() {}
 

@@ -84,11 +84,11 @@ public final class PolicyCheck {
                 .toList();
     }
 
-    /** Returns the audited clients by their session IDs. Requires a policy. */
+    /** Returns the audited clients, except the console, by their session IDs. Requires a policy. */
     public Map<Long, Subject> auditedSessions(Set<Connection> connections) {
         Map<Long, Subject> audited = new TreeMap<>();
         for (Connection connection : connections) {
-            if (connection.sessionId() != 0 && clients.subject(connection).isAudited()) {
+            if (connection.sessionId() != 0 && clients.subject(connection).countsForDraft()) {
                 audited.put(connection.sessionId(), clients.subject(connection));
             }
         }

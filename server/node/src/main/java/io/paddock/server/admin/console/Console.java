@@ -126,7 +126,7 @@ public final class Console implements WebPages {
             }
             gate.checkOrigin(request);
             String question = path.substring(QUESTIONS.length());
-            Sender sender = Sender.of(channel).unidentifiedBehindProxy(request.headers(), access);
+            Sender sender = Sender.of(channel, request.headers()).unidentifiedBehindProxy(request.headers(), access);
             if (question.equals("live")) {
                 Credentials credentials = tree.admit(sender, request.headers());
                 return CompletableFuture.completedFuture(visits.begin(credentials, port).stream());

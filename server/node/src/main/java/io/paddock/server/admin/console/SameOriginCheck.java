@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.server.admin.BrowserGuard;
+import io.paddock.server.admin.http.Sender;
 
 /**
  * Accepts requests only from the console page, and not from other sites in the same browser. A request must pass three
@@ -24,7 +25,7 @@ import io.paddock.server.admin.BrowserGuard;
 record SameOriginCheck(BrowserGuard browsers) {
 
     /** Has the token of a visit, or any value before there is one. */
-    static final String HEADER = "x-paddock-console";
+    static final String HEADER = Sender.CONSOLE_HEADER;
 
     /** Throws a {@link Refusal} if the server was called by a name that may be somebody else's. */
     void checkName(HttpRequest request) {

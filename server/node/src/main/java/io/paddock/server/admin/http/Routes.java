@@ -101,7 +101,7 @@ record Routes(
         }
         CompletableFuture<Sender> sender = Command.named(name).checksCredentials()
                 ? askProvider(request, channel)
-                : CompletableFuture.completedFuture(Sender.of(channel));
+                : CompletableFuture.completedFuture(Sender.of(channel, request.headers()));
         if (sender.isDone()) {
             return answerCommand(name, request, parameters, sender.join(), channel, port);
         }
@@ -112,7 +112,7 @@ record Routes(
 
     /** See {@link Authorization#askProvider}. */
     CompletableFuture<Sender> askProvider(HttpRequest request, Channel channel) {
-        return authorization.askProvider(request.headers(), Sender.of(channel));
+        return authorization.askProvider(request.headers(), Sender.of(channel, request.headers()));
     }
 
     private CompletableFuture<AdminHttpResponse> answerCommand(

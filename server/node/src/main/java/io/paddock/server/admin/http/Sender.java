@@ -19,12 +19,17 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * @param serverAddress the address of this server that the sender connected to
  * @param certificates the sender's chain, with its own certificate first; empty if it presented none
  * @param provided the identities that a custom provider gave this request; empty if it rejected the request, and null if none was asked
+ * @param isConsole the request has the console's header; any sender can claim that, and only loses its grants in a drafted policy
  */
 public record Sender(
         InetSocketAddress address,
         InetAddress serverAddress,
         List<X509Certificate> certificates,
-        List<AuthId> provided) {
+        List<AuthId> provided,
+        boolean isConsole) {
+
+    /** A page sends it to its server, and that server to the others. */
+    public static final String CONSOLE_HEADER = "x-paddock-console";
 
     private static final String FORWARDED_FOR = "X-Forwarded-For";
 
@@ -32,18 +37,20 @@ public record Sender(
     private static final InetAddress UNKNOWN = NetUtil.createInetAddressFromIpAddressString("0.0.0.0");
 
     public Sender(InetSocketAddress address, InetAddress serverAddress, List<X509Certificate> certificates) {
-        this(address, serverAddress, certificates, null);
+        this(address, serverAddress, certificates, null, false);
     }
 
     public Sender withProvided(List<AuthId> identities) {
-        return new Sender(address, serverAddress, certificates, identities);
+        return new Sender(address, serverAddress, certificates, identities, isConsole);
     }
 
-    public static Sender of(Channel channel) {
+    public static Sender of(Channel channel, HttpHeaders headers) {
         return new Sender(
                 (InetSocketAddress) channel.remoteAddress(),
                 ((InetSocketAddress) channel.localAddress()).getAddress(),
-                certificates(channel));
+                certificates(channel),
+                null,
+                headers.contains(CONSOLE_HEADER));
     }
 
     /**
@@ -74,7 +81,8 @@ public record Sender(
     }
 
     private Sender from(InetAddress client) {
-        return new Sender(new InetSocketAddress(client, address.getPort()), serverAddress, certificates, provided);
+        return new Sender(
+                new InetSocketAddress(client, address.getPort()), serverAddress, certificates, provided, isConsole);
     }
 
     private static List<X509Certificate> certificates(Channel channel) {

@@ -55,12 +55,13 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
 
     @Override
     public boolean hasAll(List<AuthId> identities, byte[] credential) {
-        return ServerDataAccess.judgeByRoot(access, state, with(identities, credential)) == AccessResult.ALLOWED;
+        return ServerDataAccess.judgeByRoot(access, state, with(identities, credential), true) == AccessResult.ALLOWED;
     }
 
     @Override
     public boolean mayListPaths(InetSocketAddress from, List<AuthId> identities, byte[] credential) {
-        return state.policy().admits(from) && state.policy().allows(Action.LIST_PATHS, with(identities, credential));
+        return state.policy().admits(from)
+                && state.policy().allows(Action.LIST_PATHS, with(identities, credential), true);
     }
 
     private List<AuthId> with(List<AuthId> identities, byte[] credential) {

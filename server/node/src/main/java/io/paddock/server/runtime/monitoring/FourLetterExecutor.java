@@ -97,7 +97,7 @@ final class FourLetterExecutor implements WordPort {
         }
         boolean listsPaths =
                 (word == Word.DUMP || word == Word.WCHC || word == Word.WCHP) && !words.isAnsweredAtOnce(word);
-        if (listsPaths && !policy.allows(Action.LIST_PATHS, ServerPolicy.identitiesOf(client))) {
+        if (listsPaths && !policy.allows(Action.LIST_PATHS, ServerPolicy.identitiesOf(client), false)) {
             String refusal =
                     word.text() + " is not executed because the access policy does not let this address read /.\n";
             return CompletableFuture.completedFuture(List.of(refusal).iterator());

@@ -102,7 +102,7 @@ final class ServerDataAccess implements DataAccess {
             return admitted.judgement();
         }
         return state.policy().admits(sender.address())
-                ? judgeByRoot(access, state, admitted.identities())
+                ? judgeByRoot(access, state, admitted.identities(), sender.isConsole())
                 : AccessResult.NOT_GRANTED;
     }
 
@@ -110,12 +110,12 @@ final class ServerDataAccess implements DataAccess {
      * Requires all permissions on the root. The root of an empty tree is open, but the server may still have the ensemble's session journal.
      * So without the ensemble's tree, only a caller that passes every ACL is allowed. Waits for the replica.
      */
-    static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> who) {
+    static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> who, boolean isConsole) {
         List<Acl> root = state.replica(replica ->
                 replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
         if (root == null) {
             return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, who)
-                    ? judgeByPolicy(state, who)
+                    ? judgeByPolicy(state, who, isConsole)
                     : AccessResult.ACL_UNKNOWN;
         }
         for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
@@ -123,11 +123,11 @@ final class ServerDataAccess implements DataAccess {
                 return AccessResult.NOT_AUTHORIZED;
             }
         }
-        return judgeByPolicy(state, who);
+        return judgeByPolicy(state, who, isConsole);
     }
 
-    private static AccessResult judgeByPolicy(ServerState state, List<AuthId> who) {
-        return state.policy().allows(Action.OPERATE, who) ? AccessResult.ALLOWED : AccessResult.NOT_GRANTED;
+    private static AccessResult judgeByPolicy(ServerState state, List<AuthId> who, boolean isConsole) {
+        return state.policy().allows(Action.OPERATE, who, isConsole) ? AccessResult.ALLOWED : AccessResult.NOT_GRANTED;
     }
 
     /** The address always counts, as it does for the same four-letter command. */
@@ -138,7 +138,8 @@ final class ServerDataAccess implements DataAccess {
         identify(scheme, credential, sender).identities().stream()
                 .filter(identity -> !identity.scheme().equals(IP))
                 .forEach(who::add);
-        return state.policy().admits(sender.address()) && state.policy().allows(Action.LIST_PATHS, who)
+        return state.policy().admits(sender.address())
+                        && state.policy().allows(Action.LIST_PATHS, who, sender.isConsole())
                 ? AccessResult.ALLOWED
                 : AccessResult.NOT_GRANTED;
     }

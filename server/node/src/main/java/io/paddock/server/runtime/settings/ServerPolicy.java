@@ -119,12 +119,12 @@ public final class ServerPolicy implements AutoCloseable {
     }
 
     /** Checks a command that concerns the whole tree. */
-    public boolean allows(Action action, List<AuthId> who) {
+    public boolean allows(Action action, List<AuthId> who, boolean isConsole) {
         if (file == null) {
             return true;
         }
         synchronized (shared) {
-            return shared.check(shared.subject(null, who), action, Path.ROOT);
+            return shared.check(shared.subject(null, who, isConsole), action, Path.ROOT);
         }
     }
 

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import io.paddock.server.admin.http.Sender;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,7 @@ final class AdminRequest extends SimpleChannelInboundHandler<FullHttpResponse> {
         request.headers()
                 .set(HttpHeaderNames.HOST, NetUtil.toSocketAddressString(to.getHostString(), to.getPort()))
                 .set(HttpHeaderNames.AUTHORIZATION, authorization)
+                .set(Sender.CONSOLE_HEADER, "none")
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     }
 

@@ -123,6 +123,7 @@ class MemberQueriesTest {
             assertThat(problems.get(5)).contains("the certificate of the peer", "subjectAltName");
             assertThat(problems.get(6)).isEqualTo("it runs ZooKeeper");
             assertThat(plain.received()).isNotEmpty().allMatch(request -> request.contains("authorization: ip\r\n"));
+            assertThat(plain.received()).allMatch(request -> request.contains("x-paddock-console: none\r\n"));
             assertThat(impostor.received()).isEmpty();
             assertThat(zooKeeper.received()).containsOnly("srvr");
         }

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +116,31 @@ class PolicyOfServerTest {
             assertThat(access(server, "identity=digest:super&action=operate")).contains("super_user");
             assertThat(access(server, "action=read&path=/zookeeper/config")).contains("\"public\"");
             assertThat(access(server, "action=fly")).startsWith("HTTP/1.1400");
+        }
+    }
+
+    /** The last two requests are those that the console sends to the other servers. */
+    @Test
+    void theConsoleIsAuditedButAddsNothingToADraft() throws Exception {
+        try (ConsoleServer server = start("mode audit\nend", "");
+                Page page = new Page(server.url())) {
+            page.change("login", "ann:secret");
+            page.change("create", "", "path", "/browsed");
+            page.lines("children", "path", "/");
+            assertThat(page.ask("node", "path", "/browsed").has("stat")).isTrue();
+            assertThat(page.ask("activity").has("status")).isFalse();
+            assertThat(page.ask("clients").has("status")).isFalse();
+            for (String command : List.of("activity", "sessions")) {
+                assertThat(server.http("GET /commands/" + command, "Authorization: ip¶X-Paddock-Console: none"))
+                        .startsWith("HTTP/1.1 200 ");
+            }
+
+            assertThat(access(server, "show=used&details=true"))
+                    .contains("\"clients\":[]", "\"started\":[]", "\"connected\":[]");
+            assertThat(access(server, "")).contains("digest:ann", "/browsed", "create", "list_paths", "operate");
+
+            server.http("GET /commands/activity", "Authorization: ip");
+            assertThat(access(server, "show=used")).contains("list_paths");
         }
     }
 
