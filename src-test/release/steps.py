@@ -283,7 +283,7 @@ STEPS = [
             f"zookeeper-{each}",
             f"src-test/cluster/zookeeper-versions {each}",
             CLUSTER,
-            ("VersionMatrixTest", "VersionTrapsTest"),
+            ("VersionMatrixTest", "VersionTrapsTest", "MultiReadKeysTest"),
             skips=() if each.startswith("3.5.") else (ONLY_WITHOUT_DIGESTS,),
         )
         for each in ZOOKEEPER_VERSIONS

@@ -15,6 +15,7 @@ import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.read.KeeperOptions;
+import io.paddock.server.read.MultiReadLimits;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.replica.connection.CloseReason;
@@ -144,6 +145,7 @@ final class SimClientPort implements ServingPeriods.Host {
                 new ResponseLimits(
                         Integer.MAX_VALUE,
                         budgets.replyBytes(),
+                        MultiReadLimits.NONE,
                         treeBytes -> Integer.MAX_VALUE,
                         LISTING_BYTES,
                         // Simulated trees are small. Only a tiny limit sends their lists through an image.

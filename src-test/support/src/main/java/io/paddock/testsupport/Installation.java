@@ -24,6 +24,11 @@ public record Installation(String name, List<Path> classPath) {
         return !name.matches("Apache 3\\.[45]\\..*");
     }
 
+    /** Whether the server has the keys {@code multiRead.*}, which came with ZooKeeper 3.9.7. */
+    public boolean limitsMultiReads() {
+        return !name.matches("Apache 3\\.([4-8]\\..*|9\\.[0-6])");
+    }
+
     /** The server of this repository; {@code -Dpaddock.lib} names another directory of jars. */
     public static Installation paddock() {
         return paddock(

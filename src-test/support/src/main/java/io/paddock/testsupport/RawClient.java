@@ -26,7 +26,7 @@ public final class RawClient implements AutoCloseable {
     public static final int TIMEOUT_MS = 30_000;
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
-    private static final int MAX_FRAME = 64 << 20;
+    private static final int MAX_FRAME = 80 << 20;
 
     private final Socket socket;
     private final DataInputStream in;

@@ -67,6 +67,7 @@ public final class NodeReads {
     private final KeeperOptions keeperOptions;
     private final int frameBytesMax;
     private final int multiReadBytesMax;
+    private final MultiReadLimits multiReadLimits;
     private final ChildListCache listings;
     private final ChildPages pages;
     private final KeeperReads keeper;
@@ -82,9 +83,10 @@ public final class NodeReads {
             AclRules acls,
             int frameBytesMax,
             int multiReadBytesMax,
+            MultiReadLimits multiReadLimits,
             long listingCacheBytes,
             KeeperOptions keeperOptions) {
-        this(tree, tree, acls, frameBytesMax, multiReadBytesMax, listingCacheBytes, keeperOptions);
+        this(tree, tree, acls, frameBytesMax, multiReadBytesMax, multiReadLimits, listingCacheBytes, keeperOptions);
     }
 
     private NodeReads(
@@ -93,6 +95,7 @@ public final class NodeReads {
             AclRules acls,
             int frameBytesMax,
             int multiReadBytesMax,
+            MultiReadLimits multiReadLimits,
             long listingCacheBytes,
             KeeperOptions keeperOptions) {
         this.tree = tree;
@@ -101,6 +104,7 @@ public final class NodeReads {
         this.keeperOptions = keeperOptions;
         this.frameBytesMax = frameBytesMax;
         this.multiReadBytesMax = multiReadBytesMax;
+        this.multiReadLimits = multiReadLimits;
         this.listings = new ChildListCache(tree, listingCacheBytes);
         this.pages = new ChildPages(tree, listings, frameBytesMax);
         this.keeper = new KeeperReads(tree, listings, acls, keeperOptions, multiReadBytesMax);
@@ -135,7 +139,7 @@ public final class NodeReads {
 
     /** The result shares no mutable state with this instance, which the replica may use meanwhile. */
     public NodeReads on(TreeView.Image image) {
-        return new NodeReads(image, null, acls, frameBytesMax, multiReadBytesMax, 0, keeperOptions);
+        return new NodeReads(image, null, acls, frameBytesMax, multiReadBytesMax, multiReadLimits, 0, keeperOptions);
     }
 
     private static List<ClientRequest> partsOf(ClientRequest request) {
@@ -257,7 +261,7 @@ public final class NodeReads {
     }
 
     /**
-     * Writes the body of the response, unless the result is an error. Returns null if a list of children or a multiRead response would exceed its limit.
+     * Writes the body of the response, which the caller discards if the result is an error. Returns null if a list of children or a multiRead response would exceed its limit.
      *
      * @param references takes large data and very long lists in place of a copy in {@code out}; null to always copy
      * @param bytesMax the limit; a multiRead has its own limit too
@@ -436,6 +440,10 @@ public final class NodeReads {
             WireOutput out,
             ResponseReferences references,
             int bytesMax) {
+        long spareBytes = multiReadLimits.spareBytes(multi, tree, op -> readableNode(caller, grants, op));
+        if (spareBytes < 0) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
         long from = length(out, references);
         List<WatchedPart> watched = new ArrayList<>();
         for (ClientRequest op : multi.ops()) {
@@ -446,6 +454,7 @@ public final class NodeReads {
             }
             int bytesLeft = (int) (bytesMax - written);
             out.int32(op.op().code()).bool(false).int32(0);
+            long bodyFrom = length(out, references);
             ErrorCode err = op instanceof GetData get && grants.allows(op)
                     ? getData(caller, get.path(), null, out, bytesLeft)
                     : serve(op, 0, caller, grants, out, references, bytesLeft);
@@ -454,6 +463,11 @@ public final class NodeReads {
             } else if (err != ErrorCode.OK) {
                 out.truncate(start);
                 writeFailedPart(multi, op, err, out);
+            } else if (isKeeperRead(op)) {
+                spareBytes -= length(out, references) - bodyFrom;
+                if (spareBytes < 0) {
+                    return ErrorCode.BAD_ARGUMENTS;
+                }
             }
             if (multi.keeperDialect() && op.watch()) {
                 watched.add(new WatchedPart(op, err));
@@ -462,6 +476,11 @@ public final class NodeReads {
         watchedParts = watched;
         MultiHeader.CLOSING.write(out);
         return ErrorCode.OK;
+    }
+
+    private int readableNode(List<AuthId> caller, Grants grants, ClientRequest part) {
+        int node = tree.find(part.path());
+        return grants.allows(part) && access(caller, node) == ErrorCode.OK ? node : Tree.NONE;
     }
 
     private static long length(WireOutput out, ResponseReferences references) {

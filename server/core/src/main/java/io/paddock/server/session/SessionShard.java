@@ -122,6 +122,7 @@ public final class SessionShard {
                 services.acls(),
                 limits.frameBytesMax(),
                 limits.multiReadBytesMax(),
+                limits.multiReadLimits(),
                 limits.listingCacheBytes(),
                 options.keeper());
         DeferredReadLookup lookup = new DeferredReadLookup(tree, nodes, limits.multiReadBytesMax());

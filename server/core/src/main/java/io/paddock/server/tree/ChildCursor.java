@@ -1,6 +1,7 @@
 package io.paddock.server.tree;
 
 import io.paddock.common.wire.WireOutput;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -73,6 +74,12 @@ public final class ChildCursor {
 
     public int nameBytes(int n) {
         return Znode.nameLength(znodes.packed(n));
+    }
+
+    /** The length of the name as a {@link String}. */
+    public int nameChars(int n) {
+        byte[] packed = znodes.packed(n);
+        return new String(packed, Znode.nameFrom(packed), Znode.nameLength(packed), StandardCharsets.UTF_8).length();
     }
 
     public void writeName(int n, WireOutput out) {

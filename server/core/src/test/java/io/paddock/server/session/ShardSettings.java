@@ -12,6 +12,7 @@ import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.policy.PolicyGuard;
 import io.paddock.server.read.KeeperOptions;
+import io.paddock.server.read.MultiReadLimits;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.connection.ShardClock;
@@ -48,9 +49,11 @@ public final class ShardSettings {
     private OutboundLimit outbound = new OutboundPressure().limit();
     private int frameBytesMax = Integer.MAX_VALUE;
     private int multiReadBytesMax = Integer.MAX_VALUE;
+    private MultiReadLimits multiReadLimits = MultiReadLimits.NONE;
     private int responseBytesMax = Integer.MAX_VALUE;
     private int lockedVisitsMax = ResponseLimits.LOCKED_VISITS_MAX;
     private TrafficMemory memory = unlimitedMemory();
+    private SessionListener sessions = SessionListener.NONE;
     private LimitListener listener = new LimitListener() {};
     private ClientStateOptions clientState = new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT);
 
@@ -134,6 +137,16 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings multiReadLimits(int opsMax, long contentBytesMax) {
+        multiReadLimits = new MultiReadLimits(opsMax, contentBytesMax);
+        return this;
+    }
+
+    public ShardSettings sessions(SessionListener value) {
+        sessions = value;
+        return this;
+    }
+
     public ShardSettings listener(LimitListener value) {
         listener = value;
         return this;
@@ -210,6 +223,7 @@ public final class ShardSettings {
                 new ResponseLimits(
                         frameBytesMax,
                         multiReadBytesMax,
+                        multiReadLimits,
                         treeBytes -> responseBytesMax,
                         4 << 20,
                         lockedVisitsMax,
@@ -222,8 +236,7 @@ public final class ShardSettings {
             Term term, AclRules acls, Authenticator authenticator, ShardClock clock, ShardMeter meter) {
         return new SessionShard(
                 term,
-                new ShardServices(
-                        acls, authenticator, passwords, clock, meter, listener, SessionListener.NONE, policy, 9),
+                new ShardServices(acls, authenticator, passwords, clock, meter, listener, sessions, policy, 9),
                 options());
     }
 }

@@ -1,6 +1,7 @@
 package io.paddock.server.session.pipeline;
 
 import io.paddock.server.flow.SharedPool;
+import io.paddock.server.read.MultiReadLimits;
 import java.util.function.LongToIntFunction;
 
 /**
@@ -8,6 +9,7 @@ import java.util.function.LongToIntFunction;
  *
  * @param frameBytesMax the longest frame that a client with this server's {@code jute.maxbuffer} accepts; a longer response is sent and logged
  * @param multiReadBytesMax bounds one multiRead response, and the unexpected growth of all deferred reads
+ * @param multiReadLimits what the operator has configured in addition
  * @param responseBytesMax bounds any response, given the heap that the tree takes
  * @param listingCacheBytes for the encoded child lists that the loop keeps
  * @param lockedVisitsMax a read that may visit more znodes is served from an image, outside the tree lock
@@ -16,6 +18,7 @@ import java.util.function.LongToIntFunction;
 public record ResponseLimits(
         int frameBytesMax,
         int multiReadBytesMax,
+        MultiReadLimits multiReadLimits,
         LongToIntFunction responseBytesMax,
         long listingCacheBytes,
         int lockedVisitsMax,

@@ -117,6 +117,10 @@ final class IgnoredKeys {
         server("nio.directBufferBytes", "65536", "the size of a response buffer");
         server("nio.shutdownTimeout", "5000", "the shutdown timeout of the NIO worker threads");
         server(
+                "kerberos.shutdownTimeoutMs",
+                "5000",
+                "the shutdown timeout of the ticket renewal thread, which Paddock does not have");
+        server(
                 "netty.advancedFlowControl.enabled",
                 "false",
                 "a switch for backpressure on clients; Paddock always applies it",

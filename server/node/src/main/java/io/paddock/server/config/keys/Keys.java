@@ -283,6 +283,13 @@ public final class Keys {
      * authenticated identity. 0 means no limit. Paddock only.
      */
     public static final Key MAX_IDENTITY_RATE = property(Form.LONG, "maxRequestsPerSecondPerIdentity", "0");
+    /** Operations in one {@code multiRead}, also of ClickHouse. 0 or less means no limit. ZooKeeper 3.9.7 has the default 1000. */
+    public static final Key MULTI_READ_OPS = property(Form.INT, "multiRead.maxOps", "0");
+    /**
+     * Bytes of data and child names in one {@code multiRead} response. A name counts 4 plus its characters. 0 or less leaves only the limit of
+     * 1/16 of the heap. ZooKeeper 3.9.7 has the default 67108864.
+     */
+    public static final Key MULTI_READ_BYTES = property(Form.LONG, "multiRead.maxResponseBytes", "0");
     /**
      * The error of a request that a space or watch limit refuses: {@code APIError}, {@code BadArguments}, or {@code QuotaExceeded}, which
      * <a href="docs/operations/limits.md#what-clients-see">breaks some clients</a>. Set it on all servers. Paddock only.

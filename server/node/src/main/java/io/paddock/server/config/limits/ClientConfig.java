@@ -9,16 +9,24 @@ import io.paddock.server.config.parse.Settings;
  *
  * @param stateBytes for connections and watches: {@link SpaceConfig#FROM_HEAP} or a number of bytes
  * @param journalBytes the size of the session journal, which always has a limit; 0 disables the journal
+ * @param multiReadOps zero or less means no limit, as for {@code multiReadBytes}
  */
 public record ClientConfig(
         long stateBytes,
         long watchesPerSession,
         long requestsPerSecondPerAddress,
         long requestsPerSecondPerIdentity,
-        long journalBytes) {
+        long journalBytes,
+        int multiReadOps,
+        long multiReadBytes) {
 
     /** With less, the longest event would not fit into a file of the journal. */
     private static final long JOURNAL_BYTES_MIN = 1 << 20;
+
+    /** ZooKeeper's defaults apply only if a key is set to something that is not a number, because that operator wants a limit. */
+    private static final int ZOOKEEPER_MULTI_READ_OPS = 1_000;
+
+    private static final long ZOOKEEPER_MULTI_READ_BYTES = 64 << 20;
 
     public static ClientConfig read(Settings settings) {
         return new ClientConfig(
@@ -26,7 +34,11 @@ public record ClientConfig(
                 optional(settings, Keys.MAX_WATCHES),
                 optional(settings, Keys.MAX_ADDRESS_RATE),
                 optional(settings, Keys.MAX_IDENTITY_RATE),
-                journalBytes(settings));
+                journalBytes(settings),
+                settings.isSet(Keys.MULTI_READ_OPS) ? settings.int32(Keys.MULTI_READ_OPS, ZOOKEEPER_MULTI_READ_OPS) : 0,
+                settings.isSet(Keys.MULTI_READ_BYTES)
+                        ? settings.int64(Keys.MULTI_READ_BYTES, ZOOKEEPER_MULTI_READ_BYTES)
+                        : 0);
     }
 
     private static long journalBytes(Settings settings) {

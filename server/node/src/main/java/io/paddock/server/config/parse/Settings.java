@@ -106,6 +106,10 @@ public final class Settings {
         return whole(key, Long.parseLong(key.fallback()), Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
+    public long int64(Key key, long computedDefault) {
+        return whole(key, computedDefault, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
     /** Returns the default, with a warning, if the value is not positive. In {@code problem}, {@code %s} is the default. */
     public int positive(Key key, String problem, String expected) {
         int value = int32(key);

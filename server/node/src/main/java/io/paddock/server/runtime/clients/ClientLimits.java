@@ -19,6 +19,7 @@ import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.read.KeeperOptions;
+import io.paddock.server.read.MultiReadLimits;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.serving.DrainState;
 import io.paddock.server.session.Admission;
@@ -158,6 +159,9 @@ final class ClientLimits {
         ResponseLimits responses = new ResponseLimits(
                 config.limits().recordBytesMax(),
                 memory.multiReadBytes(),
+                new MultiReadLimits(
+                        config.limits().clients().multiReadOps(),
+                        config.limits().clients().multiReadBytes()),
                 treeBytes -> memory.responseBytes(treeBytes + clientMemory.usedBytes()),
                 memory.listingCacheBytes(),
                 ResponseLimits.LOCKED_VISITS_MAX,
