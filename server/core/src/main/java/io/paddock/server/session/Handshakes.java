@@ -123,6 +123,7 @@ final class Handshakes {
             submissions.addUrgent(new Submission.ResumeSession(connection.id(), request.sessionId(), timeoutMs));
         } else if (anotherServerMayAccept(request)) {
             services.listener().connectRefusedForSecret(connection, request.sessionId());
+            services.sessions().onRefused(connection, request.sessionId(), ConnectRefusal.UNKNOWN_SECRET);
             close(connection);
         } else {
             refuse(connection, request);

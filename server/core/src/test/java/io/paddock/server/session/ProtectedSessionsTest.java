@@ -7,9 +7,14 @@ import io.paddock.common.protocol.SessionPassword;
 import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.session.connection.ConnectRefusal;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.session.password.SecretsParser;
 import io.paddock.server.session.pipeline.ServingMode;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +80,22 @@ class ProtectedSessionsTest {
         assertThat(early.hasResponse()).isFalse();
         bench.tree.removeSession(owner.session);
         assertThat(resume(file, owner.password).response().isRefusal()).isTrue();
+    }
+
+    @Test
+    void theJournalLearnsOfAnUnknownSecretButOfNoOtherWrongPassword() {
+        List<String> refusals = new ArrayList<>();
+        SessionShard other = bench.addShard(withFile("B").sessions(new SessionListener() {
+            @Override
+            public void onRefused(Connection connection, long sessionId, ConnectRefusal reason) {
+                refusals.add(sessionId + " " + reason);
+            }
+        }));
+        for (byte[] password : List.of(new byte[16], owner.password)) {
+            bench.client(other).knock(0, 5000, owner.session, password);
+            bench.settle();
+        }
+        assertThat(refusals).containsExactly(owner.session + " UNKNOWN_SECRET");
     }
 
     @Test

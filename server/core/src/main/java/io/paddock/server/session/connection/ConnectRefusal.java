@@ -7,6 +7,7 @@ public enum ConnectRefusal {
     SERVER_BEHIND("the client had seen a newer zxid than the server"),
     DRAINED("the server was drained"),
     THROTTLED("the connection throttle was exhausted"),
+    UNKNOWN_SECRET("the password was forged, or came from a session secret that the server lacked"),
     OTHER("the server did not accept it");
 
     private final String explanation;

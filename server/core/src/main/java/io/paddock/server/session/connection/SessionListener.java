@@ -11,7 +11,7 @@ public interface SessionListener {
     /** The connection has opened a new session, or resumed an existing one. */
     default void onConnected(Connection connection, boolean resumed) {}
 
-    /** A client that knows the session's password could not resume the session. */
+    /** A client could not resume the session. It knows the password, unless the reason says that the server could not check it. */
     default void onRefused(Connection connection, long sessionId, ConnectRefusal reason) {}
 
     /** The connection's identities have changed. */

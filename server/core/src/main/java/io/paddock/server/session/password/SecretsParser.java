@@ -2,6 +2,7 @@ package io.paddock.server.session.password;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Parses the text of {@code sessionSecretFile}. A line has a secret or the word {@code computed}, optionally after the word {@code accept}. */
 public final class SecretsParser {
@@ -17,6 +18,11 @@ public final class SecretsParser {
 
     /** Throws {@link InvalidSecrets}. */
     public static SessionPasswords parse(String text) {
+        return parse(text, warning -> {});
+    }
+
+    /** A warning is about a line that is valid, but probably a mistake. It quotes nothing from the file. */
+    public static SessionPasswords parse(String text, Consumer<String> warnings) {
         PasswordSource issued = null;
         List<PasswordSource> accepted = new ArrayList<>();
         List<String> lines = text.lines().map(String::strip).toList();
@@ -33,6 +39,8 @@ public final class SecretsParser {
             }
             PasswordSource source = source(words[words.length - 1], number);
             accepted.add(source);
+            String place = "line " + number + " ";
+            SuspectSecrets.mistakeIn(words[words.length - 1]).map(place::concat).ifPresent(warnings);
             if (!onlyAccepted) {
                 if (issued != null) {
                     throw new InvalidSecrets("line " + number

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.protocol.SessionPassword;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -49,6 +51,55 @@ class SecretsParserTest {
                 .isInstanceOf(InvalidSecrets.class)
                 .hasMessageContaining(cause)
                 .hasMessageNotContaining("0123");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', accept@, accept line",
+        "'', accept=@, accept line",
+        "'', Accept:@, accept line",
+        "'', accept_@, accept line",
+        "'', acept@, accept line",
+        "'', accpet=@, accept line",
+        "'', SESSION_SECRET=@, accept line",
+        "'accept ', accept=@, accept line",
+        "'', ${SECRET_@}, variable",
+        "'accept ', ${SECRET_@:-none}, variable",
+        "'', \"${SECRET_@}\", variable",
+        "'', @-${SUFFIX}, variable",
+        "'', $SECRET_@, variable",
+        "'', $(SECRET_@), variable",
+        "'', %SECRET_@%, variable",
+        "'', {{secret_@}}, variable",
+        "'', <secret-@>, variable"
+    })
+    void aLikelyMistakeGetsAWarningAndKeepsItsMeaning(String before, String word, String mistake) {
+        String secret = word.replace("@", SECRET);
+        List<String> warnings = new ArrayList<>();
+        SessionPasswords passwords = SecretsParser.parse("# ${comment}\n" + before + secret, warnings::add);
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("line 2 ", mistake)
+                .doesNotContain("0123", "SECRET");
+        assertThat(passwords.acceptedNames())
+                .containsExactly(PasswordSource.ofSecret(secret).name());
+        assertThat(passwords.protectsNewSessions()).isEqualTo(before.isEmpty());
+    }
+
+    @Test
+    void generatedSecretsGetNoWarning() {
+        Random random = new Random(1);
+        List<String> warnings = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            byte[] bytes = new byte[24 + i % 24];
+            random.nextBytes(bytes);
+            SecretsParser.parse(
+                    HexFormat.of().formatHex(bytes) + "\naccept "
+                            + Base64.getEncoder().encodeToString(bytes) + "\naccept computed",
+                    warnings::add);
+        }
+        assertThat(warnings).isEmpty();
     }
 
     @Test

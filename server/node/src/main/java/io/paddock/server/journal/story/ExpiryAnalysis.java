@@ -16,6 +16,7 @@ import io.paddock.server.session.connection.DisconnectCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,8 @@ final class ExpiryAnalysis {
             " The servers cannot tell a paused client from a cut network: check the client's garbage collection log and its host, then the network.";
     private static final String OTHER_SERVERS =
             " The client did not reconnect to another server in time: check that its connect string lists all servers, and that it can reach them.";
+    private static final String RESTORE_SECRET =
+            " Check sessionSecretFile: it must accept every secret that has issued passwords to live sessions. paddock status compares the servers.";
 
     private final Journals journals;
     private final long expiredMs;
@@ -98,7 +101,10 @@ final class ExpiryAnalysis {
     }
 
     Verdict verdict() {
-        if (last == null) {
+        Optional<Verdict> wrongSecret = wrongSecret();
+        if (wrongSecret.isPresent()) {
+            return wrongSecret.get();
+        } else if (last == null) {
             return undecided("No journal has a connection of this session.");
         }
         String server = last.server().name();
@@ -120,6 +126,44 @@ final class ExpiryAnalysis {
         return serverFailed()
                 ? verdict(Cause.ENSEMBLE, "The ensemble failed the client: " + server + " crashed." + OTHER_SERVERS)
                 : clientGone("its connection ended when " + server + " crashed");
+    }
+
+    /** A server cannot check a password without its secret, so anyone can cause such a refusal. Only the client's own host shows that it was the client. */
+    private Optional<Verdict> wrongSecret() {
+        List<RecordedEvent<Refused>> refusals = journals.events(Refused.class)
+                .filter(seen -> seen.event().reason() == ConnectRefusal.UNKNOWN_SECRET)
+                .filter(seen -> window.contains(seen.timeMs()) && (last == null || seen.timeMs() >= activeMs(last)))
+                .toList();
+        List<RecordedEvent<Refused>> own = refusals.stream()
+                .filter(seen -> last != null
+                        && host(seen.event().address())
+                                .equals(host(last.event().client().address())))
+                .toList();
+        if (!own.isEmpty()) {
+            return Optional.of(verdict(
+                    Cause.ENSEMBLE,
+                    "The ensemble failed the client: " + serversOf(own)
+                            + " refused its reconnect, because its password came from an unknown session secret."
+                            + RESTORE_SECRET));
+        }
+        return refusals.stream()
+                .findFirst()
+                .map(first -> undecided("A reconnect from " + first.event().address() + " was refused by "
+                        + first.server().name() + ", because "
+                        + first.event().reason().explanation()
+                        + ". No journal shows that the client was last on that host."));
+    }
+
+    private static String host(String address) {
+        return address.substring(0, address.lastIndexOf(':') + 1);
+    }
+
+    private static String serversOf(List<RecordedEvent<Refused>> refusals) {
+        return refusals.stream()
+                .map(seen -> seen.server().name())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private Verdict afterDisconnection(Disconnected end, String server) {
@@ -202,6 +246,7 @@ final class ExpiryAnalysis {
         Span secondHalf = new Span(expiredMs - timeoutMs / 2, expiredMs);
         return journals.events(Refused.class)
                 .filter(seen -> seen.event().reason() != ConnectRefusal.SESSION_ENDED)
+                .filter(seen -> seen.event().reason() != ConnectRefusal.UNKNOWN_SECRET)
                 .filter(seen -> secondHalf.contains(seen.timeMs()))
                 .reduce((earlier, later) -> later);
     }

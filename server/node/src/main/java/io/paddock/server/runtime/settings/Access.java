@@ -38,7 +38,8 @@ public record Access(
     /** Logs each mistake in the authentication setup. A mistake never admits a client. The caller must stop the {@link #providers}. */
     public static Access of(AccessConfig config, SaslConfig sasl) {
         AuthOptions options = config.options();
-        SessionPasswords passwords = SessionSecretFile.read(config.sessionSecretFile());
+        SessionPasswords passwords = SessionSecretFile.read(
+                config.sessionSecretFile(), warning -> LOG.warn("{} {}", warning, SessionSecretFile.REMEDY));
         if (config.sessionSecretFile() != null) {
             LOG.info(
                     "Loaded the session secret {}: new sessions are {}",

@@ -8,15 +8,25 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Reads {@code sessionSecretFile}. The configuration holds only the path, so no command that shows the configuration can show a secret. */
 public final class SessionSecretFile {
     private static final int BYTES_MAX = 1 << 16;
 
+    /** What to do after a warning. Live sessions may have passwords from the line as it is. */
+    public static final String REMEDY =
+            "Replace the secret by a rotation (docs/security/authentication.md#session-secret),"
+                    + " because sessions that got their passwords from this line expire if you only correct it.";
+
     private SessionSecretFile() {}
 
-    /** The file is null if none is configured. Comments may have any encoding. Throws {@link InvalidSecrets} with the file and the cause. */
-    public static SessionPasswords read(Path file) {
+    /**
+     * The file is null if none is configured. Comments may have any encoding. Throws {@link InvalidSecrets} with the file and the cause.
+     *
+     * @param warnings takes sentences about each line that is valid, but probably a mistake
+     */
+    public static SessionPasswords read(Path file, Consumer<String> warnings) {
         if (file == null) {
             return SessionPasswords.WITHOUT_SECRET;
         }
@@ -27,7 +37,9 @@ public final class SessionSecretFile {
             } else if (Files.size(file) > BYTES_MAX) {
                 problem = "it is larger than " + BYTES_MAX + " bytes; name a file with one secret per line";
             } else {
-                return SecretsParser.parse(TextFile.read(file, StandardCharsets.ISO_8859_1));
+                return SecretsParser.parse(
+                        TextFile.read(file, StandardCharsets.ISO_8859_1),
+                        warning -> warnings.accept("In " + file + " (sessionSecretFile), " + warning + "."));
             }
         } catch (InvalidSecrets | TextFile.WrongEncoding e) {
             problem = e.getMessage();

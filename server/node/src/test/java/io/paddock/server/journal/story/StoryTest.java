@@ -196,6 +196,39 @@ class StoryTest {
     }
 
     @Test
+    void aWrongSessionSecretIsBlamedHoweverTheLastConnectionEnded() {
+        Refused refused = new Refused(104_000, ID, "10.0.0.7:4001", ConnectRefusal.UNKNOWN_SECRET);
+        for (JournalEvent end : List.of(
+                disconnected(101_000, MAINTENANCE, 100_000),
+                disconnected(101_000, DisconnectCause.CLIENT_DISCONNECTED, 100_000),
+                new Started(102_000))) {
+            Verdict verdict = verdict(end, refused);
+            assertThat(verdict.cause()).isEqualTo(Cause.ENSEMBLE);
+            assertThat(verdict.summary())
+                    .contains("server 2 refused", "sessionSecretFile")
+                    .doesNotContain("connect string");
+        }
+    }
+
+    @Test
+    void anUnknownSecretFromAnotherHostBlamesNobody() {
+        Verdict verdict = verdict(
+                disconnected(101_000, MAINTENANCE, 100_000),
+                new Refused(129_000, ID, "10.0.0.77:4001", ConnectRefusal.UNKNOWN_SECRET));
+        assertThat(verdict.cause()).isEqualTo(Cause.UNDECIDED);
+        assertThat(verdict.summary()).contains("10.0.0.77:4001", "forged");
+    }
+
+    @Test
+    void anUnknownSecretBeforeTheLastPacketOrAfterTheExpiryDoesNotCount() {
+        Verdict verdict = verdict(
+                new Refused(99_500, ID, "10.0.0.7:4001", ConnectRefusal.UNKNOWN_SECRET),
+                disconnected(131_003, SESSION_ENDED, 100_000),
+                new Refused(132_000, ID, "10.0.0.7:4002", ConnectRefusal.UNKNOWN_SECRET));
+        assertThat(verdict.cause()).isEqualTo(Cause.CLIENT_SILENT);
+    }
+
+    @Test
     void theConnectionAfterAMoveCountsEvenIfTheOldServerNoticesLater() {
         Client moved = new Client("10.0.0.7:4001", List.of(), 30_000);
         Story story = story(

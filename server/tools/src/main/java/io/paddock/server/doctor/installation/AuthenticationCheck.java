@@ -112,7 +112,8 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
     private void sessionSecret() {
         Path file = config.access().sessionSecretFile();
         try {
-            SessionSecretFile.read(file);
+            SessionSecretFile.read(
+                    file, warning -> report.warning(Check.SESSION_SECRET, file, warning, SessionSecretFile.REMEDY));
         } catch (InvalidSecrets e) {
             report.blocker(Check.SESSION_SECRET, file, e.getMessage() + ".", "Give every server the same valid file.");
         }

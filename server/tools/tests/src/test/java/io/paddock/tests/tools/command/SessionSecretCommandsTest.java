@@ -90,7 +90,7 @@ class SessionSecretCommandsTest {
 
     @Test
     void nothingThatIsWrittenHoldsASecretOrAPassword(@TempDir Path secrets) throws Exception {
-        Path file = Files.writeString(secrets.resolve("file"), NEW + "\naccept " + OLD);
+        Path file = Files.writeString(secrets.resolve("file"), NEW + "\naccept " + OLD + "\naccept ${" + OLD + "}");
         int adminPort = FreePorts.one();
         ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
                 .config("sessionSecretFile", file.toString())
@@ -119,6 +119,11 @@ class SessionSecretCommandsTest {
             }
             server.stop();
             written.append(server.log());
+            String warning = "(sessionSecretFile), line 3 looks like a variable";
+            assertThat(server.log()).contains(warning);
+            String findings = paddock("doctor --json " + folder.resolve("zoo.cfg"));
+            assertThat(findings).doesNotStartWith("2 ").contains(warning);
+            written.append(findings);
 
             Files.writeString(file, NEW + "\nacept " + OLD);
             assertThat(server.startAndAwaitExit()).isEqualTo(2);
@@ -139,6 +144,30 @@ class SessionSecretCommandsTest {
                             withoutPadding(hidden),
                             HexFormat.of().formatHex(hidden),
                             Base64.getEncoder().encodeToString(hidden));
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void aSessionThatAWrongSecretHasEndedIsNotBlamedOnTheClient() throws Exception {
+        Path file = Files.writeString(folder.resolve("secret"), OLD);
+        ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
+                .config("sessionSecretFile", file.toString())
+                .adminServer(FreePorts.one());
+        try (ServerProcess server = setup.start();
+                RawClient client = RawClient.session(server.port(), 20_000)) {
+            server.stop();
+            Files.writeString(file, NEW);
+            server.start();
+            RawClient.Session session = client.session();
+            try (RawClient again = RawClient.open(server.port())) {
+                again.send(Requests.connect(0, session.timeoutMs(), session.id(), session.password()));
+                again.awaitEnd();
+            }
+            String command =
+                    "session 0x" + Long.toHexString(session.id()) + " --json --server " + server.connectString();
+            Eventually.eventually(LIMIT, () -> assertThat(paddock(command)).contains("\"expired\""));
+            assertThat(paddock(command)).contains("The ensemble failed the client", "sessionSecretFile");
         }
     }
 

@@ -1,0 +1,29 @@
+package io.paddock.server.session.password;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Recognizes a valid secret that the operator probably did not mean. A hexadecimal secret never matches, and a Base64 secret almost never. */
+final class SuspectSecrets {
+
+    /** The variables of shells, of Windows and of template engines, and the placeholders of examples. */
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\$\\{[^{}]+}|\\$\\([^()]+\\)|\\{\\{[^{}]+}}|^[\"']?(?:\\$\\w+|%\\w+%|<[^<>]+>)[\"']?$");
+
+    /** The word accept without its space, or any word before a separator. In Base64, an equals sign is only at the end. */
+    private static final Pattern LABEL = Pattern.compile("(?i)\\W?(?:ac+e?pt.*|accep.*|[a-z][a-z._-]{0,31}[:=][^=].*)");
+
+    private SuspectSecrets() {}
+
+    /** Returns the likely mistake, as the end of a sentence about the line. It quotes nothing from the secret. */
+    static Optional<String> mistakeIn(String secret) {
+        if (PLACEHOLDER.matcher(secret).find()) {
+            return Optional.of("looks like a variable that was not expanded. The server uses that text itself as a"
+                    + " secret, so it can be guessed");
+        } else if (LABEL.matcher(secret).matches()) {
+            return Optional.of("looks like a mistyped accept line or a key with a value. The server uses that whole"
+                    + " text as a secret, because only accept and a space may come before a secret");
+        }
+        return Optional.empty();
+    }
+}
