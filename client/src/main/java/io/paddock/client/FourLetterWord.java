@@ -1,19 +1,9 @@
 package io.paddock.client;
 
-import io.paddock.common.ConnectFailure;
-import io.paddock.common.tls.TlsFailure;
-import io.paddock.common.tls.TlsRequired;
+import io.paddock.common.net.FourLetterExchange;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 
 /**
  * Asks a server a four-letter word, on its ordinary client port (operations, section 9.1). The scripts run it as a
@@ -54,37 +44,7 @@ public final class FourLetterWord {
      * question is mostly asked of {@code localhost}, and the answer is no secret.
      */
     public static String ask(String host, int port, String word, Duration limit, SSLContext tls) throws IOException {
-        String name = withoutBrackets(host);
-        String place = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
-        long end = System.nanoTime() + limit.toNanos();
-        Socket socket = new Socket();
-        try (socket) {
-            InetSocketAddress address = new InetSocketAddress(name, port);
-            if (address.isUnresolved()) {
-                throw new UnknownHostException("DNS lookup of " + name + " failed.");
-            }
-            socket.connect(address, leftMs(end));
-            socket.setSoTimeout(leftMs(end));
-            return tls == null
-                    ? converse(socket, word, end)
-                    : converse(tls.getSocketFactory().createSocket(socket, name, port, true), word, end);
-        } catch (SocketTimeoutException e) {
-            String message = "No answer from " + place + " within " + limit.toMillis() + " ms.";
-            throw socket.isConnected() ? new IOException(message, e) : new ConnectFailure(message, e);
-        } catch (UnknownHostException e) {
-            throw e;
-        } catch (SSLException e) {
-            throw new IOException("TLS connection to " + place + " failed: " + TlsFailure.explanation(e, "server"), e);
-        } catch (IOException e) {
-            if (!socket.isConnected()) {
-                throw new ConnectFailure("Cannot connect to " + place + ": " + e.getMessage(), e);
-            }
-            // A server that rejects the certificate closes at once. The next write then fails before its alert is read.
-            String hint = tls != null
-                    ? ". The server may be at its connection limit, or may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
-                    : "";
-            throw new IOException("The connection to " + place + " broke: " + e.getMessage() + hint, e);
-        }
+        return FourLetterExchange.run(host, port, word, limit, tls, Integer.MAX_VALUE);
     }
 
     /**
@@ -94,41 +54,6 @@ public final class FourLetterWord {
     public static String askOverTls(String host, int port, String word) throws IOException {
         Tls stores = Tls.ofProperties(System.getProperties()).withoutNameCheck();
         return ask(host, port, word, LIMIT, stores.context().sslContext());
-    }
-
-    private static String converse(Socket socket, String word, long end) throws IOException {
-        socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-        socket.getOutputStream().flush();
-        InputStream in = socket.getInputStream();
-        StringBuilder answer = new StringBuilder();
-        byte[] part = new byte[8192];
-        for (; ; ) {
-            // An answer that drips in must not take longer than one that comes at once.
-            socket.setSoTimeout(leftMs(end));
-            int length = in.read(part);
-            if (length < 0) {
-                return answer.toString();
-            }
-            answer.append(new String(part, 0, length, StandardCharsets.ISO_8859_1));
-            if (answer.length() > 1 && TlsFailure.isAlert(answer.charAt(0), answer.charAt(1))) {
-                throw new TlsRequired(
-                        "this port requires TLS, and the command was sent in plaintext. Pass true as the argument"
-                                + " \"secure\", and set the zookeeper.ssl.* stores");
-            }
-        }
-    }
-
-    /** At least 1, because 0 means no limit to a socket. */
-    private static int leftMs(long end) throws SocketTimeoutException {
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        if (leftMs <= 0) {
-            throw new SocketTimeoutException();
-        }
-        return (int) Math.min(leftMs, Integer.MAX_VALUE);
-    }
-
-    private static String withoutBrackets(String host) {
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
     /**

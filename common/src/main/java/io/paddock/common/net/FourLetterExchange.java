@@ -1,0 +1,101 @@
+package io.paddock.common.net;
+
+import io.paddock.common.ConnectFailure;
+import io.paddock.common.tls.TlsFailure;
+import io.paddock.common.tls.TlsRequired;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
+/** Sends one four-letter command on a new connection. Thread-safe. */
+public final class FourLetterExchange {
+
+    private FourLetterExchange() {}
+
+    /**
+     * Returns the response, which is empty if the server has closed the connection without one.
+     *
+     * @param limit for the connection and the whole response together
+     * @param tls null for plaintext
+     * @param bytesMax reading stops once the response is this long
+     * @throws IOException with a sentence that names the host and the port
+     */
+    public static String run(String host, int port, String word, Duration limit, SSLContext tls, int bytesMax)
+            throws IOException {
+        String name = withoutBrackets(host);
+        String place = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
+        long end = System.nanoTime() + limit.toNanos();
+        Socket socket = new Socket();
+        try (socket) {
+            InetSocketAddress address = new InetSocketAddress(name, port);
+            if (address.isUnresolved()) {
+                throw new UnknownHostException("DNS lookup of " + name + " failed.");
+            }
+            socket.connect(address, leftMs(end));
+            socket.setSoTimeout(leftMs(end));
+            return tls == null
+                    ? converse(socket, word, end, bytesMax)
+                    : converse(tls.getSocketFactory().createSocket(socket, name, port, true), word, end, bytesMax);
+        } catch (SocketTimeoutException e) {
+            String message = "No answer from " + place + " within " + limit.toMillis() + " ms.";
+            throw socket.isConnected() ? new IOException(message, e) : new ConnectFailure(message, e);
+        } catch (UnknownHostException e) {
+            throw e;
+        } catch (SSLException e) {
+            throw new IOException("TLS connection to " + place + " failed: " + TlsFailure.explanation(e, "server"), e);
+        } catch (IOException e) {
+            if (!socket.isConnected()) {
+                throw new ConnectFailure("Cannot connect to " + place + ": " + e.getMessage(), e);
+            }
+            // A server that rejects the certificate closes at once. The next write then fails before its alert is read.
+            String hint = tls != null
+                    ? ". The server may be at its connection limit, or may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
+                    : "";
+            throw new IOException("The connection to " + place + " broke: " + e.getMessage() + hint, e);
+        }
+    }
+
+    private static String converse(Socket socket, String word, long end, int bytesMax) throws IOException {
+        socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream().flush();
+        InputStream in = socket.getInputStream();
+        StringBuilder answer = new StringBuilder();
+        byte[] part = new byte[8192];
+        while (answer.length() < bytesMax) {
+            // An answer that drips in must not take longer than one that comes at once.
+            socket.setSoTimeout(leftMs(end));
+            int length = in.read(part);
+            if (length < 0) {
+                return answer.toString();
+            }
+            answer.append(new String(part, 0, length, StandardCharsets.ISO_8859_1));
+            if (answer.length() > 1 && TlsFailure.isAlert(answer.charAt(0), answer.charAt(1))) {
+                throw new TlsRequired(
+                        "this port requires TLS, and the command was sent in plaintext. Pass true as the argument"
+                                + " \"secure\", and set the zookeeper.ssl.* stores");
+            }
+        }
+        return answer.toString();
+    }
+
+    /** At least 1, because 0 means no limit to a socket. */
+    private static int leftMs(long end) throws SocketTimeoutException {
+        long leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
+        if (leftMs <= 0) {
+            throw new SocketTimeoutException();
+        }
+        return (int) Math.min(leftMs, Integer.MAX_VALUE);
+    }
+
+    private static String withoutBrackets(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+}
