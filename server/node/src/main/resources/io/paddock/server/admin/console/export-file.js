@@ -22,13 +22,13 @@ export function sortedLines(header, lines) {
   return [header, ...keys.map(key => lines.get(key.replaceAll('\0', '/')))].map(line => `${line}\n`);
 }
 
-/** Checks a whole file, and returns `{root, parentSequence, znodes}`. A znode has its fields and its `line`. Throws an error that names the line. */
+/** Checks a whole file, and returns `{root, parentSequence, gapAfter, znodes}`. A znode has its fields and its `line`. Throws an error that names the line. */
 export async function readExport(file) {
   if (file.size > FILE_BYTES_MAX) {
     throw new Error(`The file has ${bytes(file.size)}, and the console imports at most ${bytes(FILE_BYTES_MAX)}. Use import in zkCli.sh.`);
   }
   const values = valuesOf(textOf(new Uint8Array(await file.arrayBuffer())).split(/\r\n?|\n/));
-  const { root, parentSequence } = headerOf(values.next().value);
+  const { root, parentSequence = 0, gapAfter = null } = headerOf(values.next().value);
   const znodes = [];
   const seen = new Map();
   const missingParents = new Map();
@@ -45,11 +45,15 @@ export async function readExport(file) {
       }
       znodes.push(znode);
     } catch (problem) {
-      throw new Error(`Line ${count(problem.line ?? value.fieldLines.get(problem.field) ?? value.line)}: ${problem.message}.`);
+      throw withLine(problem, value);
     }
   }
   require(znodes.length > 0, () => 'The file has a header but no znodes.');
-  return { root, parentSequence: parentSequence | 0, znodes };
+  return { root, parentSequence, gapAfter, znodes };
+}
+
+function withLine(problem, value) {
+  return new Error(`Line ${count(problem.line ?? value.fieldLines.get(problem.field) ?? value.line)}: ${problem.message}.`);
 }
 
 /** Editors save UTF-8 or UTF-16, with or without a byte order mark. The decoder removes the mark. */
@@ -72,10 +76,19 @@ function headerOf(value) {
   }
   require(header.export === 1 && typeof header.root === 'string' && isValidPath(header.root),
     () => 'This is not an export file. It must start with a header such as {"export":1,"root":"/app"}.');
+  const { parentSequence = 0, gapAfter = '' } = header;
+  try {
+    rejectDuplicates(value, ['parentSequence', 'gapAfter']);
+    requireField('parentSequence', parentSequence, parentSequence === (parentSequence | 0), 'a whole number of 32 bits');
+    requireField('gapAfter', gapAfter, isText(gapAfter), 'a zxid such as "0x1f"');
+  } catch (problem) {
+    throw withLine(problem, value);
+  }
   return header;
 }
 
-function objectOf({ text, duplicates }) {
+function objectOf(value) {
+  const { text } = value;
   let object;
   try {
     object = JSON.parse(text);
@@ -83,11 +96,15 @@ function objectOf({ text, duplicates }) {
     throw new Error(`expected a JSON object (${problem.message})`);
   }
   require(text.startsWith('{'), () => 'expected a JSON object');
-  const duplicate = duplicates.find(({ name }) => USED_FIELDS.includes(name));
+  rejectDuplicates(value, USED_FIELDS);
+  return object;
+}
+
+function rejectDuplicates({ duplicates }, fields) {
+  const duplicate = duplicates.find(({ name }) => fields.includes(name));
   if (duplicate !== undefined) {
     throw Object.assign(new Error(`${quote(duplicate.name)} appears twice; remove one`), { line: duplicate.line });
   }
-  return object;
 }
 
 function znodeOf(object) {
@@ -122,7 +139,7 @@ function checkAclEntry(entry) {
 /** The browser's decoder skips white space, and so would take plain words for base64. */
 function bytesOf(base64) {
   try {
-    require(!/[ \t]/.test(base64), () => 'white space');
+    require(!/\s/.test(base64), () => 'white space');
     return decode(base64);
   } catch {
     throw Object.assign(new Error('"data" is not valid base64'), { field: 'data' });
@@ -154,7 +171,7 @@ function requireField(field, value, isValid, expected) {
 
 const isText = value => typeof value === 'string' && !LONE_SURROGATE.test(value);
 
-function quote(value) {
+export function quote(value) {
   const text = JSON.stringify(value) ?? 'missing';
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }

@@ -1,7 +1,7 @@
 /** Downloads the data of a znode, and exports and imports subtrees. */
-import { el, bytes, count, counted } from './dom.js';
+import { el, bytes, count, counted, visible } from './dom.js';
 import { field, question } from './dialogs.js';
-import { FILE_BYTES_MAX, createRecord, isValidPath, readExport, recordOf, sortedLines } from './export-file.js';
+import { FILE_BYTES_MAX, createRecord, isValidPath, quote, readExport, recordOf, sortedLines } from './export-file.js';
 import { counterAdvancer, numbersByParent } from './sequence.js';
 import { ask, request, streamLines } from './server.js';
 import { nameOf } from './tree.js';
@@ -83,12 +83,19 @@ async function runExport(path, progress, signal) {
 
 const join = (root, relative) => (relative === '/' ? root : root === '/' ? relative : root + relative);
 
+/** An export from history or a backup names the gap in its source. The shell's import has the same warning. */
+function gapWarning(gapAfter, root) {
+  return gapAfter !== null && el('p', { className: 'problem' }, `The source lacks transactions after zxid ${visible(quote(gapAfter))}, so the znodes in ${root}`
+    + ' can repeat the numbers of those. Try another server, or a backup.');
+}
+
 /** Returns the path of the imported subtree, or false. */
 export async function askImport(selected) {
   let reading;
   let destination = false;
   const file = el('input', { name: 'file', type: 'file', required: true });
   const content = el('small', { role: 'status' }, 'A file from the console, zkCli.sh or zkBackup.sh');
+  const warning = el('div', { className: 'notes', role: 'alert' });
   const target = el('input', { name: 'path', value: selected, required: true, spellcheck: false, autocapitalize: 'off' });
   const overwrite = el('input', { name: 'overwrite', type: 'checkbox' });
   let suggested = selected;
@@ -97,9 +104,11 @@ export async function askImport(selected) {
     reading = current;
     content.textContent = current === undefined ? '' : 'Checking the file';
     content.className = '';
-    current?.then(({ root, znodes: all }) => {
+    warning.replaceChildren();
+    current?.then(({ root, gapAfter, znodes: all }) => {
       if (reading === current) {
         content.textContent = `${znodes(all.length)}, exported from ${root}`;
+        warning.replaceChildren(gapWarning(gapAfter, root) || '');
         if (target.value === suggested) {
           suggested = selected === '/' || selected === root ? root : join(selected, `/${nameOf(root)}`);
           target.value = suggested;
@@ -114,7 +123,7 @@ export async function askImport(selected) {
   });
   await question({
     title: 'Import a subtree',
-    body: [el('label', {}, el('span', {}, 'Export file'), file, content),
+    body: [el('label', {}, el('span', {}, 'Export file'), file, content), warning,
       field('Destination', target, 'The top znode of the file gets this path. Its parent must exist.'),
       el('label', { className: 'check' }, overwrite, 'Replace the data and ACL of existing znodes')],
     doIt: 'Import',
@@ -200,6 +209,7 @@ async function runImport(exported, root, overwrite, progress, signal) {
   const ephemerals = all.length - persistent.length;
   return [
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
+    gapWarning(exported.gapAfter, root),
     counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),
     problemList(problems, counts.refused),
     problemList(counters.slice(0, PROBLEMS_SHOWN), counters.length),

@@ -160,6 +160,11 @@ final class Browser implements AutoCloseable {
         call("Emulation.setEmulatedMedia", Map.of("features", List.of(feature)));
     }
 
+    /** An empty name restores the machine's zone. */
+    void timeZone(String name) {
+        call("Emulation.setTimezoneOverride", Map.of("timezoneId", name));
+    }
+
     /** The value of a JavaScript expression, as text. What it promises is waited for. */
     String value(String expression) {
         JsonNode answer = call(
@@ -231,6 +236,21 @@ final class Browser implements AutoCloseable {
                 .at("/result/result/objectId")
                 .asText();
         call("DOM.setFileInputFiles", Map.of("objectId", input, "files", List.of(file.toString())));
+    }
+
+    /** Imports a file, and returns the text of the dialog once it has a report or an error. */
+    String importFile(Path file, String destination) {
+        String dialog = "document.querySelector('dialog').innerText";
+        click(".node button", "Import");
+        chooseFile(file);
+        sees("/Line|exported from|not an export|The file/.test(" + dialog + ")", "true");
+        fill("dialog [name=path]", destination);
+        press("Enter");
+        sees("Boolean(document.querySelector('#report, dialog form > p.problem:not(:empty)'))", "true");
+        String text = value(dialog);
+        press("Escape");
+        sees("String(document.querySelector('dialog'))", "null");
+        return text;
     }
 
     void screenshot(Path file) throws IOException {
