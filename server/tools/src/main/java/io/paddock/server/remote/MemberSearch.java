@@ -3,6 +3,7 @@ package io.paddock.server.remote;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.verdict.MemberComparison;
 import io.paddock.server.admin.verdict.Outcome;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
@@ -294,9 +295,8 @@ public final class MemberSearch {
                 byId.put(
                         id,
                         new Member(id, null, null, null)
-                                .withRemark("The address " + missing.get(id) + " of server " + id
-                                        + " leads to a server with the ID " + stated
-                                        + ". Check that server's myid, or add the right address to --server."));
+                                .withRemark(
+                                        MemberComparison.wrongId(missing.get(id).toString(), id, stated)));
             }
         }
         return accepted;

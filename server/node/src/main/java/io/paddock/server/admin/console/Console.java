@@ -14,6 +14,7 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.console.members.Caller;
+import io.paddock.server.admin.console.members.EnsembleHealth;
 import io.paddock.server.admin.console.members.MemberQueries;
 import io.paddock.server.admin.console.members.OtherMembers;
 import io.paddock.server.admin.history.HistoryService;
@@ -46,7 +47,7 @@ public final class Console implements WebPages {
     private static final String QUESTIONS = START + "api/";
 
     /** These reveal nothing about znodes. */
-    private static final List<String> STATUS_REQUESTS = List.of("server", "sessions");
+    private static final List<String> STATUS_REQUESTS = List.of("server", "verdict", "sessions");
 
     /** What a request has besides data: paths, above all. */
     private static final int OTHER_BYTES = 8 << 10;
@@ -67,6 +68,7 @@ public final class Console implements WebPages {
     private final ServerFields server;
     private final Login login;
     private final EnsembleReports reports;
+    private final EnsembleHealth health;
     private int walks;
 
     /**
@@ -78,6 +80,7 @@ public final class Console implements WebPages {
             ServerConfig config,
             Metrics metrics,
             ServerView server,
+            EnsembleHealth health,
             InProcessConnector door,
             DataAccess data,
             Permissions permissions,
@@ -88,6 +91,7 @@ public final class Console implements WebPages {
         this.dataBytesMax = config.limits().recordBytesMax() - OTHER_BYTES;
         this.importBytesMax = config.limits().recordBytesMax() - REQUEST_HEADER_BYTES;
         this.access = config.access();
+        this.health = health;
         this.gate = new SameOriginCheck(browsers);
         this.tree = new TreeAccess(data, permissions, access.requiredSchemes());
         this.visits = new ConsoleSessions(door, System::nanoTime);
@@ -205,6 +209,7 @@ public final class Console implements WebPages {
         Caller caller = new Caller(channel, visit == null ? null : visit.password());
         return switch (question) {
             case "server" -> CompletableFuture.completedFuture(server.overview());
+            case "verdict" -> health.verdict().thenApplyAsync(fields -> fields, channel.eventLoop());
             case "activity" -> reports.activity(server.activity(parameters.measure()), parameters.measure(), caller);
             case "clients" -> reports.clients(entered(visit), parameters.text("filter", ""), caller);
             case "story" -> reports.story(entered(visit), parameters.session(), caller);

@@ -30,6 +30,8 @@ final class PageFiles {
             Map.entry("bytes.js", SCRIPT),
             Map.entry("dialogs.js", SCRIPT),
             Map.entry("ensemble.js", SCRIPT),
+            Map.entry("verdict.js", SCRIPT),
+            Map.entry("children.js", SCRIPT),
             Map.entry("activity.js", SCRIPT),
             Map.entry("sessions.js", SCRIPT),
             Map.entry("space.js", SCRIPT),

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * How far servers are behind the leader. The leader is asked first, so the time between two queries never looks like lag.
@@ -18,6 +17,11 @@ import java.util.function.UnaryOperator;
  */
 public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
 
+    /** Returns a new response of each server. */
+    public interface Query<S> {
+        List<S> ask(List<S> servers) throws InterruptedException;
+    }
+
     public static final Duration CATCH_UP = Duration.ofSeconds(1);
 
     private static final long POLL_MS = 100;
@@ -26,21 +30,19 @@ public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
      * Ignores the servers that are neither followers nor observers.
      *
      * @param leader its response, which has just arrived
-     * @param askAgain returns a new response of each server
      */
-    public static <S> Lag<S> measure(
-            S leader, List<S> servers, Function<S, ServerStatus> report, UnaryOperator<List<S>> askAgain)
+    public static <S> Lag<S> measure(S leader, List<S> servers, Function<S, ServerStatus> report, Query<S> askAgain)
             throws InterruptedException {
         long goal = report.apply(leader).zxid();
         Predicate<S> isBehind = server -> isGoal(goal) && report.apply(server).zxid() < goal;
         long deadline = System.nanoTime() + CATCH_UP.toNanos();
-        List<S> learners = askAgain.apply(servers.stream()
+        List<S> learners = askAgain.ask(servers.stream()
                 .filter(server -> report.apply(server).mode().isLearner())
                 .toList());
         List<S> behind = learners.stream().filter(isBehind).toList();
         while (!behind.isEmpty() && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_MS);
-            behind = askAgain.apply(behind).stream().filter(isBehind).toList();
+            behind = askAgain.ask(behind).stream().filter(isBehind).toList();
         }
         return new Lag<>(leader, goal, learners, behind);
     }

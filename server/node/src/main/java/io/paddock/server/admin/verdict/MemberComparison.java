@@ -32,6 +32,12 @@ public final class MemberComparison {
         return problems;
     }
 
+    /** Returns the remark for a member whose address leads to another server. */
+    public static String wrongId(String address, long id, long statedId) {
+        return "The address " + address + " of server " + id + " leads to a server with the ID " + statedId
+                + ". Check that server's myid, or add the right address to --server.";
+    }
+
     /** Compares the voters and the leader of the servers that have a quorum. */
     public static List<String> disagreements(List<? extends SurveyedServer> members) {
         List<String> problems = new ArrayList<>();

@@ -25,7 +25,7 @@ public final class Survey<S extends SurveyedServer> {
         String askIfAllowed(S server, String command);
 
         /** Returns the servers, each with a new response to {@code srvr} and its previous response to {@code peer}. */
-        List<S> askAgain(List<S> servers);
+        List<S> askAgain(List<S> servers) throws InterruptedException;
     }
 
     /** @param inSync what a leader knows of the other servers, by ID; it covers servers that are out of reach from here */

@@ -10,6 +10,7 @@ import io.paddock.server.admin.PeerFacts;
 import io.paddock.server.admin.console.Console;
 import io.paddock.server.admin.console.InProcessConnector;
 import io.paddock.server.admin.console.Permissions;
+import io.paddock.server.admin.console.members.EnsembleHealth;
 import io.paddock.server.admin.history.HistoryService;
 import io.paddock.server.admin.http.AdminPort;
 import io.paddock.server.admin.http.ClientPortCommands;
@@ -89,9 +90,15 @@ public final class Monitoring {
             Supplier<SSLContext> tls = clientTls == null ? null : clientTls.tls()::sslContext;
             Permissions permissions = new ConsolePermissions(
                     access, state, config.access().options().superDigest());
+            EnsembleHealth verdicts = new EnsembleHealth(
+                    config,
+                    runMode.member(),
+                    answers,
+                    () -> clients.address() == null ? clients.secureAddress() : clients.address(),
+                    tls);
             Https https = server.tls().adminPort();
-            pages.add(
-                    new Console(config, metrics, state, this::enter, data, permissions, history, browsers, tls, https));
+            pages.add(new Console(
+                    config, metrics, state, verdicts, this::enter, data, permissions, history, browsers, tls, https));
         }
         this.adminPort = config.admin().httpEnabled()
                 ? new AdminPort(

@@ -1,5 +1,6 @@
 /** Who asks for what: the busiest clients and paths of the last minute on all servers, and the requests that took long. */
-import { el, ago, brief, bytes, milliseconds, redraw, visible } from './dom.js';
+import { el, ago, brief, bytes, loading, milliseconds, redraw, visible } from './dom.js';
+import { loginHint } from './dialogs.js';
 import { ask, every } from './server.js';
 import { SortableTable, missingServers } from './table.js';
 
@@ -61,7 +62,8 @@ export class Activity {
 
   enter() {
     this.#choose(this.#by);
-    this.#slowTable.element.hidden = !this.#noSlow.hidden;
+    this.#caption.replaceChildren(loading());
+    this.#results.hidden = true;
     this.#stop = every(2000, () => this.#load());
   }
 
@@ -102,11 +104,10 @@ export class Activity {
     this.#noSlow.hidden = slow.length > 0;
   }
 
-  #refused({ code, message }) {
-    if (code === 'RESTRICTED' || code === 'NO_AUTH') {
-      this.#caption.textContent = message;
-      this.#results.hidden = true;
-    }
+  /** A busy server's last figures stay, below the reason. */
+  #refused(refusal) {
+    redraw(this.#caption, loginHint(refusal));
+    this.#results.hidden ||= refusal.code !== 'BUSY';
     return null;
   }
 

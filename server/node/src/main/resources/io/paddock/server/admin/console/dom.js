@@ -27,6 +27,11 @@ export function redraw(box, ...children) {
   }
 }
 
+/** Stands in for content whose first response has not arrived, which must not look like an empty result. */
+export function loading() {
+  return el('p', { className: 'empty loading' }, 'Loading…');
+}
+
 const whole = new Intl.NumberFormat('en');
 const short = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 });
 
@@ -67,9 +72,16 @@ export function wholeMilliseconds(ms) {
   return ms === 0 ? 'below 1 ms' : milliseconds(ms);
 }
 
-/** As 2026-01-31 17:04:05, in the time zone of the reader. */
+/** As 2026-01-31 17:04:05+01:00, in the time zone of the reader. The History filters and the paddock command accept this form. */
 export function moment(ms, withMilliseconds = false) {
-  return ms === 0 ? '–' : new Date(ms).toLocaleString('sv-SE') + (withMilliseconds ? `.${String(ms % 1000).padStart(3, '0')}` : '');
+  if (ms === 0) {
+    return '–';
+  }
+  const date = new Date(ms);
+  const digits = (number, length) => String(Math.trunc(number)).padStart(length, '0');
+  const minutes = Math.abs(date.getTimezoneOffset());
+  const offset = `${date.getTimezoneOffset() > 0 ? '-' : '+'}${digits(minutes / 60, 2)}:${digits(minutes % 60, 2)}`;
+  return date.toLocaleString('sv-SE') + (withMilliseconds ? `.${digits(ms % 1000, 3)}` : '') + offset;
 }
 
 /** Escapes the characters that are invisible or reorder their neighbours, so that one name cannot look like another. Tabs stay. */

@@ -1,5 +1,5 @@
 /** The servers, what they are to each other, and how busy this one is. */
-import { el, brief, bytes, count, milliseconds } from './dom.js';
+import { el, brief, bytes, count, loading, milliseconds } from './dom.js';
 import { Plot } from './plot.js';
 import { Space } from './space.js';
 
@@ -24,14 +24,20 @@ export class Ensemble {
   #rate = null;
   #latency = null;
 
-  element = el('div', { className: 'page' },
-    el('h1', {}, 'Ensemble'),
+  #status = el('div', { className: 'notes' }, loading());
+  #results = el('div', { className: 'results', hidden: true },
     el('section', { className: 'card' }, el('table', { className: 'members' },
       el('thead', {}, el('tr', {}, ['Server', 'Role', 'Release', 'Lag (transactions)', 'Requests per second', 'Latency'].map(name => el('th', {}, name)))), this.#table)),
     el('h2', {}, 'This server'),
     this.#facts,
     el('div', { className: 'plots' }, Object.values(this.#plots).map(plot => plot.element)),
     this.#space.element);
+
+  element;
+
+  constructor(verdict) {
+    this.element = el('div', { className: 'page' }, el('h1', {}, 'Ensemble'), verdict, this.#status, this.#results);
+  }
 
   /** To be given every answer, whether this is shown or not. Null: the server did not answer. */
   update(server) {
@@ -47,8 +53,11 @@ export class Ensemble {
     this.#plots.latency.add(this.#latency);
     this.#plots.outstanding.add(this.#before && server.outstanding);
     if (server === null) {
+      this.#status.replaceChildren(el('p', { className: 'caveat' }, `This server does not respond.${this.#results.hidden ? '' : ' The figures below are its last.'}`));
       return;
     }
+    this.#status.replaceChildren();
+    this.#results.hidden = false;
     this.#space.update(server.space);
     const facts = server.serves
       ? { znodes: count(server.nodes), connections: count(server.connections), 'last zxid': server.zxid, 'ZooKeeper compatibility': server.version }

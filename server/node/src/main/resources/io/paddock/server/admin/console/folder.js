@@ -23,6 +23,8 @@ export class Folder {
   received = 0;
   /** False until the first listing has ended. Until then, the folder shows only the first page. */
   isComplete = false;
+  /** True until the first names or an error have arrived. */
+  isPending = true;
   #names = [];
   #shown = [];
   #details = new Map();
@@ -40,13 +42,18 @@ export class Folder {
     this.#onUpdate = onUpdate;
   }
 
-  /** The number of lines above the children: a filter field, or an error. */
+  /** The number of lines above the children: a filter field, an error, or the note that they are loading. */
   get head() {
-    return this.problem !== null || this.all >= FILTER_FROM || this.filter !== '' ? 1 : 0;
+    return this.isPending || this.problem !== null || this.all >= FILTER_FROM || this.filter !== '' ? 1 : 0;
   }
 
   get size() {
     return this.open.reduce((sum, { folder }) => sum + folder.size, this.head + this.#shown.length);
+  }
+
+  /** The text of the head, or null if the head is a filter field. */
+  get message() {
+    return this.problem ?? (this.isPending ? 'Loading…' : null);
   }
 
   get isTruncated() {
@@ -227,6 +234,7 @@ export class Folder {
   }
 
   #show(names) {
+    this.isPending = false;
     // A listing may contain a name twice.
     this.#names = names.sort().filter((name, index) => name !== names[index - 1]);
     this.#details = new Map([...this.#details].filter(([name]) => this.#requested.has(name)));

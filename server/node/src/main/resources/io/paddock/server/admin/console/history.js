@@ -9,6 +9,8 @@ const PAGE = 50;
 const LINES_MAX = 400;
 const CHARACTERS_MAX = 20_000;
 
+const zone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
 const CAUSES = {
   multi: 'in a multi', session_closed: 'its session was closed', session_expired: 'its session expired', session_ended: 'its session ended',
   ttl: 'its TTL ran out', container: 'the container was empty', ttl_or_container: 'its TTL ran out, or the container was empty',
@@ -26,7 +28,7 @@ export class History {
     field('Operation', el('select', { name: 'op', onchange: () => this.show(this.#path) },
       ['', 'create', 'delete', 'setData', 'setAcl', 'reconfig'].map(value => el('option', { value }, value || 'all')))),
     [['Since', '2h'], ['Until', '2026-12-21 14:30'], ['Session', '0x…']].map(([label, placeholder]) =>
-      field(label, el('input', { name: label.toLowerCase(), placeholder, spellcheck: false }))),
+      field(label === 'Session' ? label : `${label} (${zone()})`, el('input', { name: label.toLowerCase(), placeholder, spellcheck: false }))),
     el('div', { className: 'buttons' }, el('button', { value: 'history' }, 'List changes'), el('button', { value: 'deletes' }, 'Find a mass delete'),
       el('label', { className: 'check' }, this.#recursive, 'Include the znodes below'),
       el('label', { className: 'check' }, this.#skipRoutine, 'Skip locks and routine deletes')));
@@ -45,8 +47,7 @@ export class History {
   /** `question` is `history` for single changes, or `deletes` for series of deletes. */
   show(path, question = 'history') {
     const filters = [...new FormData(this.#filters)].map(([name, value]) => [name, value.trim()]).filter(([, value]) => value !== '');
-    const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
-    this.#query = { path, recursive: this.#recursive.checked, routine: !this.#skipRoutine.checked, limit: PAGE, zone, ...Object.fromEntries(filters) };
+    this.#query = { path, recursive: this.#recursive.checked, routine: !this.#skipRoutine.checked, limit: PAGE, zone: zone(), ...Object.fromEntries(filters) };
     this.#path = path;
     this.#next = null;
     this.#older.hidden = true;

@@ -8,6 +8,7 @@ import { Search } from './search.js';
 import { ask, every, hasPassword, live, news, session } from './server.js';
 import { Sessions } from './sessions.js';
 import { Tree } from './tree.js';
+import { Verdict } from './verdict.js';
 
 const LOOK_MS = 2000;
 
@@ -69,7 +70,7 @@ function go(path, tab) {
   location.hash = `#${tab}:${encodeURI(path)}`;
 }
 
-const ensemble = new Ensemble();
+const ensemble = new Ensemble(new Verdict(document.getElementById('health')).element);
 const views = {
   tree: new TreeView(),
   search: new Search(),
@@ -78,6 +79,8 @@ const views = {
   sessions: new Sessions(),
 };
 let shown = null;
+/** The server's own reason says more than a failed attempt to open a session, so it stays in the notice. */
+let isNotServing = false;
 
 function place() {
   try {
@@ -113,8 +116,9 @@ async function look() {
   const name = server?.id === null || server === null ? '' : `Server ${server.id} `;
   state.className = server === null || !server.serves ? 'bad' : server.mode === 'read-only' || server.drained ? 'busy' : 'good';
   state.textContent = server === null ? 'unreachable' : `${name}${server.serves ? server.mode : 'not serving'}${server.drained ? ', drained' : ''}`;
-  if (server !== null && !server.serves) {
-    tell(server.why ?? 'This server is not serving requests. The tree reloads when the server recovers.');
+  isNotServing = server !== null && !server.serves;
+  if (isNotServing) {
+    tell(`This server is not serving. ${(server.why ?? 'The tree reloads when the server recovers').replace(/\.?$/, '.')}`);
   } else if (server !== null && (session.token !== null || session.restricted !== null)) {
     tell(server.restriction ?? '');
   }
@@ -161,7 +165,9 @@ news.addEventListener('login', showWho);
 news.addEventListener('restricted', () => login.remove());
 news.addEventListener('lost', ({ detail }) => {
   showWho();
-  tell(`${detail.replace(/\.$/, '')}. Reconnecting.`);
+  if (!isNotServing) {
+    tell(`${detail.replace(/\.$/, '')}. Reconnecting.`);
+  }
 });
 addEventListener('hashchange', route);
 route();

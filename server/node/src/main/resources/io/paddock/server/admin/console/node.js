@@ -1,14 +1,13 @@
 /** One znode: its data, who may do what with it, and its stat. It follows the changes of others. */
-import { el, ago, bytes, count, counted, moment, redraw, visible } from './dom.js';
+import { el, ago, bytes, count, counted, loading, moment, redraw, visible } from './dom.js';
 import { bytesView, decode, jsonOf, jsonView, textOf, textView } from './bytes.js';
+import { Children } from './children.js';
 import { askAcl, askCreate, askDelete, askLogin } from './dialogs.js';
 import { History } from './history.js';
-import { ask, hasPassword, news, request, session } from './server.js';
+import { ask, hasPassword, news, session } from './server.js';
 import { askExport, askImport, download } from './transfer.js';
 
 const REFRESH_MS = 300;
-/** The children of such a znode are watched: it costs little. */
-const WATCHED_CHILDREN_MAX = 1000;
 
 export class Node {
   #box;
@@ -16,6 +15,7 @@ export class Node {
   #path;
   #tab = 'tree';
   #history = new History();
+  #children = new Children();
   #shown = null;
   #form = null;
   #editing = false;
@@ -25,6 +25,7 @@ export class Node {
     this.#box = box;
     this.#tree = tree;
     news.addEventListener('change', ({ detail }) => detail.path === this.#path && this.#refreshSoon());
+    news.addEventListener('lost', () => this.#box.querySelector(':scope > .loading') && this.#drawPending());
     for (const type of ['open', 'login']) {
       news.addEventListener(type, () => (this.#tab === 'history' ? this.#history.show(this.#path) : this.#refreshSoon()));
     }
@@ -37,12 +38,19 @@ export class Node {
       this.#form = null;
       this.#editing = false;
       this.#shown = null;
+      this.#children.clear();
+      this.#drawPending();
     }
     if (tab === 'history') {
       redraw(this.#box, this.#head(), this.#tabs(), this.#history.element);
       return this.#history.show(path);
     }
     return this.#load();
+  }
+
+  #drawPending() {
+    redraw(this.#box, this.#head(), this.#tabs(), session.token !== null || session.isNew ? loading()
+      : el('p', { className: 'empty' }, 'This page has no session with the server. The znode loads when it has one.'));
   }
 
   #refreshSoon() {
@@ -61,9 +69,7 @@ export class Node {
         return;
       }
       this.#tree.learned(path, node.stat);
-      if (node.stat.children < WATCHED_CHILDREN_MAX) {
-        request('children', { path }).then(response => response.text()).catch(() => {}); // Only to set the watch.
-      }
+      this.#children.load(path);
       const before = this.#shown;
       this.#shown = node;
       if (this.#editing) {
@@ -118,20 +124,20 @@ export class Node {
       counted(stat.children, 'child', 'children'), bytes(stat.bytes), `version ${stat.version}`,
       stat.mtime === 0 ? null : `changed ${ago(stat.mtime)} ago`,
     ].filter(fact => fact !== null);
-    redraw(this.#box,
+    this.#children.keepingScroll(() => redraw(this.#box,
       this.#head(),
       this.#tabs(),
       el('p', { className: 'facts' }, facts.join(' · '),
         stat.owner !== null && el('a', { className: 'badge', href: `#sessions:${stat.owner}` }, `ephemeral, owner ${stat.owner}`),
         stat.kind !== null && el('span', { className: 'badge' }, stat.kind)),
       this.#buttons(),
-      this.#data(isNew),
+      el('div', { className: 'contents' }, this.#data(isNew), this.#children.element),
       el('div', { className: 'cards' },
         el('section', { className: 'card' },
           el('h2', {}, 'ACL', session.who.length > 0 && acl !== null
             && el('button', { className: 'plain', type: 'button', onclick: () => this.#changeAcl() }, 'Change')),
           acl === null ? el('p', { className: 'empty' }, aclRefusal) : this.#acl(acl)),
-        el('section', { className: 'card' }, el('h2', {}, 'Stat'), this.#stat(stat))));
+        el('section', { className: 'card' }, el('h2', {}, 'Stat'), this.#stat(stat)))));
   }
 
   #buttons() {

@@ -14,7 +14,8 @@ export class Refusal extends Error {
 /** Tells `open`, `lost` (with why), `restricted` (the console may not show znodes) and `change` (type and path of a znode). */
 export const news = new EventTarget();
 
-export const session = { token: null, id: null, readOnly: false, who: [], verified: false, restricted: null };
+/** `isNew` is true until the first attempt to open a session has succeeded or failed. */
+export const session = { isNew: true, token: null, id: null, readOnly: false, who: [], verified: false, restricted: null };
 
 const AGAIN_MS = 2000;
 
@@ -116,6 +117,7 @@ function tell(type, detail) {
 export async function live() {
   for (;;) {
     const why = await listen();
+    session.isNew = false;
     if (session.restricted !== null) {
       tell('restricted');
       return;
@@ -173,7 +175,7 @@ async function listen() {
 
 function onEvent(type, fields) {
   if (type === 'open') {
-    Object.assign(session, { token: fields.token, id: fields.session, readOnly: fields.readOnly, who: fields.who });
+    Object.assign(session, { isNew: false, token: fields.token, id: fields.session, readOnly: fields.readOnly, who: fields.who });
     tell('open');
   } else if (type === 'change') {
     tell('change', fields);

@@ -1,7 +1,7 @@
 /** The connected sessions of all servers. A user who may not see identities gets those of this server. */
-import { el, ago, brief, bytes, count, counted, redraw, visible, wholeMilliseconds } from './dom.js';
+import { el, ago, brief, bytes, count, counted, loading, redraw, visible, wholeMilliseconds } from './dom.js';
 import { loginHint } from './dialogs.js';
-import { ask, every, news } from './server.js';
+import { ask, every, news, session } from './server.js';
 import { Story, storyLink } from './story.js';
 import { SortableTable, missingServers } from './table.js';
 
@@ -28,7 +28,8 @@ export class Sessions {
   #table = new SortableTable('sessions', COLUMNS, 'Requests/s', ROWS_MAX);
   #notes = el('div', { className: 'notes' });
   #search = el('input', { type: 'search', placeholder: 'Address, identity or session', 'aria-label': 'Search sessions', spellcheck: false, oninput: () => this.#loadSoon() });
-  #list = [el('h1', {}, 'Sessions', this.#search), this.#notes, el('section', { className: 'card wide' }, this.#table.element)];
+  #card = el('section', { className: 'card wide' }, this.#table.element);
+  #list = [el('h1', {}, 'Sessions', this.#search), this.#notes, this.#card];
   #story = new Story();
   #refresh = null;
   #timer;
@@ -37,7 +38,7 @@ export class Sessions {
   element = el('div', { className: 'page broad' });
 
   constructor() {
-    ['open', 'login', 'restricted'].forEach(type => news.addEventListener(type, () => this.#refresh?.()));
+    ['open', 'login', 'lost', 'restricted'].forEach(type => news.addEventListener(type, () => this.#refresh?.()));
   }
 
   /** With an `id`, the view shows the story of that session. */
@@ -47,6 +48,8 @@ export class Sessions {
       this.#refresh = () => this.#story.show(id);
       this.#refresh();
     } else {
+      this.#notes.replaceChildren(loading());
+      this.#card.hidden = true;
       this.element.replaceChildren(...this.#list);
       this.#refresh = () => this.#load();
       this.#stop = every(REFRESH_MS, this.#refresh);
@@ -64,6 +67,9 @@ export class Sessions {
   }
 
   async #load() {
+    if (session.isNew) {
+      return; // The first event of the session loads the view.
+    }
     const filter = this.#search.value.trim();
     const say = text => el('p', { className: 'quiet' }, text);
     let notes;
@@ -87,12 +93,16 @@ export class Sessions {
     if (filter !== this.#search.value.trim()) {
       return;
     }
+    if (rows?.length === 0 && filter !== '') {
+      notes.push(el('p', { className: 'empty' }, 'No connected session matches.'));
+    }
     if (/^0x[0-9a-f]{1,16}$/i.test(filter) && rows?.length === 0) {
       notes.push(el('p', {}, 'If it has ended, see the story of ', storyLink(filter), '.'));
     }
     redraw(this.#notes, ...notes);
     if (rows !== null) {
       this.#table.show(rows);
+      this.#card.hidden = rows.length === 0;
     }
   }
 }

@@ -79,7 +79,7 @@ export class Tree {
   }
 
   #onUpdate(folder) {
-    if (folder.loading === null && folder.problem === null) {
+    if (folder.loading === null && folder.message === null) {
       this.#learn(folder.path, { children: folder.all });
     }
     this.#list.draw();
@@ -124,13 +124,13 @@ export class Tree {
 
   #key(line) {
     const { folder, path } = this.#at(line);
-    return path ?? `${folder.path}//${folder.problem === null ? 'filter' : 'problem'}`;
+    return path ?? `${folder.path}//${folder.message === null ? 'filter' : 'message'}`;
   }
 
   #makeRow(line) {
     const { folder, path } = this.#at(line);
     if (path === undefined) {
-      return el('div', { className: folder.problem === null ? 'row search' : 'row problem' });
+      return el('div', { className: folder.message === null ? 'row search' : 'row problem' });
     }
     const row = el('div', { className: 'row', role: 'treeitem' },
       el('span', { className: 'twist' }), el('span', { className: 'name' }), el('span', { className: 'much' }));
@@ -155,8 +155,8 @@ export class Tree {
   }
 
   #refreshHead(row, folder) {
-    if (folder.problem !== null) {
-      row.textContent = folder.problem;
+    if (folder.message !== null) {
+      row.textContent = folder.message;
       return;
     }
     const field = this.#filterField(folder);

@@ -59,6 +59,10 @@ final class ConsoleEnsemble implements AutoCloseable {
         return "http://127.0.0.1:" + adminPort(id) + "/console/";
     }
 
+    void stop(int id) {
+        servers.get(id - 1).close();
+    }
+
     @Override
     public void close() {
         servers.forEach(EmbeddedServer::close);

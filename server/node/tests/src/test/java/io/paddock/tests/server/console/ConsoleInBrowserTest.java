@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.common.TimeText;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -14,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -36,6 +39,7 @@ class ConsoleInBrowserTest {
     private static final String ROWS =
             "[...document.querySelectorAll('.tree .row .name')].map(e => e.textContent).join(' ')";
     private static final String DETAILS = "document.querySelector('.node').innerText";
+    private static final String CHILDREN = "String(document.querySelector('.children')?.innerText)";
 
     private static final String MAIN = "document.querySelector('main').innerText";
     private static final String DIALOG = "document.querySelector('dialog').innerText";
@@ -109,12 +113,82 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void theChildrenAreListedBesideTheDataAndFollowChanges() throws IOException {
+        create("/parent", "its data");
+        go("/parent");
+        browser.sees(CHILDREN, "This znode has no children.");
+        create("/parent/b", "");
+        create("/parent/<i>a%", "first child");
+        browser.sees(CHILDREN, "<i>a%\nb");
+        assertThat(browser.value(
+                        "new Set([...document.querySelectorAll('.data, .children')].map(e => e.offsetTop)).size"))
+                .isEqualTo("1");
+        browser.click(".children a", "a%");
+        browser.sees(DETAILS, "first child");
+    }
+
+    /** St. John's is 3.5 hours behind UTC in winter, and 2.5 hours in summer. */
+    @Test
+    void aTimeHasTheOffsetOfItsOwnDateAndCanBePastedIntoAFilter() throws IOException {
+        create("/timed", "");
+        browser.timeZone("America/St_Johns");
+        try {
+            for (String time : List.of("2026-01-15 08:30:00.007-03:30", "2026-07-15 09:30:00.007-02:30")) {
+                long ms = TimeText.parse("since", time, ZonedDateTime.now(ZoneOffset.UTC), true);
+                assertThat(browser.value("import('./dom.js').then(m => m.moment(" + ms + ", true))"))
+                        .isEqualTo(time);
+            }
+            go("/timed");
+            browser.sees("/timed.*ctime\\s+[\\d-]+ [\\d:]+-0[23]:30/s.test(" + DETAILS + ")", "true");
+        } finally {
+            browser.timeZone("");
+        }
+    }
+
+    @Test
+    void noViewLooksEmptyWhileItsResponseIsOutstanding() throws IOException {
+        create("/slow", "late data");
+        create("/slow/child", "");
+        go("/zookeeper");
+        browser.sees(CHILDREN, "quota");
+        browser.sees(ROWS, "slow");
+        browser.value("""
+                window.realFetch = window.fetch.bind(window);
+                window.released = new Promise(resolve => { window.release = resolve; });
+                window.fetch = (...request) => released.then(() => realFetch(...request));""");
+        try {
+            for (String view : List.of("Sessions", "Activity")) {
+                browser.click("header nav a", view);
+                browser.sees(MAIN, view);
+                assertThat(browser.value(MAIN)).endsWith("Loading…");
+            }
+            go("/slow/child");
+            browser.sees(DETAILS, "/slow/child");
+            assertThat(browser.value(DETAILS)).endsWith("Loading…");
+            browser.sees("document.querySelector('.tree').innerText", "Loading…");
+        } finally {
+            browser.value("window.fetch = realFetch; release()");
+        }
+        browser.sees(ROWS, "slow child");
+        browser.sees(CHILDREN, "This znode has no children.");
+        browser.click("header nav a", "Sessions");
+        browser.fill("h1 input", "no such client");
+        browser.sees(MAIN, "No connected session matches.");
+        assertThat(browser.value(MAIN)).doesNotContain("Loading", "Ephemerals");
+        browser.value("document.querySelector('h1 input').value = ''");
+        go("/");
+    }
+
+    @Test
     void aFolderWithManyChildrenShowsThoseThatAreLookedAt() throws Exception {
         create("/large", "");
         server.createAll(
                 "/large",
                 IntStream.range(0, 100_000).mapToObj("n%06d"::formatted).toList(),
                 5000);
+        go("/large");
+        browser.sees(CHILDREN, "Showing 200.");
+        assertThat(browser.value(CHILDREN)).contains("Children (100,000)");
         go("/large/n050000");
         browser.sees(ROWS, "n050000");
         assertThat(Integer.parseInt(browser.value("document.querySelectorAll('.tree .row').length")))
@@ -179,6 +253,10 @@ class ConsoleInBrowserTest {
         browser.value("location.hash = '#ensemble'");
         browser.sees(page, "standalone");
         browser.sees(page, "znodes");
+        browser.sees(page, "The server is standalone, so it must not fail.");
+        assertThat(browser.value("document.getElementById('health').textContent"))
+                .isEqualTo(browser.value("document.querySelector('.health strong').textContent"))
+                .isIn("Healthy", "Degraded"); // The machine's disk may be low.
         browser.value("location.hash = '#activity'");
         browser.sees(page, "127.0.0.1");
         browser.value("location.hash = '#sessions'");
@@ -459,14 +537,8 @@ class ConsoleInBrowserTest {
     }
 
     private static void importFile(byte[] content, String destination, String result) throws IOException {
-        browser.click(".node button", "Import");
-        browser.chooseFile(Files.write(Files.createTempFile(directory, "import", ".jsonl"), content));
-        browser.sees("/Line|exported from|not an export/.test(" + DIALOG + ")", "true");
-        browser.fill("dialog [name=path]", destination);
-        browser.press("Enter");
-        browser.sees(DIALOG, result);
-        browser.press("Escape");
-        browser.sees("String(document.querySelector('dialog'))", "null");
+        Path file = Files.write(Files.createTempFile(directory, "import", ".jsonl"), content);
+        assertThat(browser.importFile(file, destination)).contains(result);
     }
 
     @Test

@@ -94,8 +94,19 @@ class ConsolePictures {
                 () -> assertThat(browser.value("document.querySelector('dialog').innerText"))
                         .contains("below it"));
         browser.screenshot(pictures.resolve("delete.png"));
+        browser.press("Escape");
+        take("story", "#sessions:0x" + Long.toHexString(client.session().id()), "Events", false);
+        browser.dark(true);
+        ensemble.stop(2);
+        take("degraded", "#ensemble", "Server 2 is down", true);
         over.set(true);
         traffic.join();
+        ensemble.stop(3);
+        browser.dark(false);
+        take("critical", "#ensemble", "There is no quorum", false);
+        take("critical-sessions", "#sessions", "Sessions", false);
+        take("critical-activity", "#activity", "Activity", false);
+        take("critical-tree", "#tree:/config", "config", false);
         System.out.println("complaints: " + browser.complaints());
         client.close();
         ensemble.close();

@@ -161,6 +161,9 @@ class IncidentInBrowserTest {
         try {
             ConsoleServer.http(ensemble.adminPort(3), "POST /commands/drain", headers);
             browser.sees(member(3, ".role"), "drained");
+            browser.sees(MAIN, "Server 3 is drained");
+            assertThat(browser.value(MAIN)).contains("Degraded", "3 of 3 voters are in sync.", "Server 6 is down.");
+            assertThat(zooKeeper.received()).doesNotContain("peer", "used");
             looksSafe("ensemble");
         } finally {
             ConsoleServer.http(ensemble.adminPort(3), "POST /commands/undrain", headers);

@@ -1,0 +1,199 @@
+package io.paddock.server.admin.console.members;
+
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.common.net.FourLetterExchange;
+import io.paddock.server.admin.FourLetterWords;
+import io.paddock.server.admin.MemberView;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.Word;
+import io.paddock.server.admin.console.members.AskedServer.Route;
+import io.paddock.server.admin.verdict.Parallel;
+import io.paddock.server.admin.verdict.Survey;
+import io.paddock.server.admin.verdict.SurveyedServer;
+import io.paddock.server.admin.verdict.Verdict;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The verdict of {@code paddock status}, from this server's point of view. Owned by the thread of the port. A thread of its own runs the surveys,
+ * and only when a page asks.
+ */
+public final class EnsembleHealth {
+
+    /** Pages that ask within this time after a survey share it. */
+    private static final long SAME_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final int RESPONSE_BYTES_MAX = 1 << 20;
+    private static final int IDLE_SECONDS = 10;
+
+    private final ServerConfig config;
+    private final MemberView member;
+    private final FourLetterWords words;
+    private final Supplier<InetSocketAddress> clientAddress;
+    private final Supplier<SSLContext> tls;
+    private final StatusQueries queries = new StatusQueries();
+    private final Executor thread = new ThreadPoolExecutor(
+            0,
+            1,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("paddock-admin-verdict", true));
+
+    /** Null until a page asks. At most one is in flight. */
+    private CompletableFuture<Map<String, Object>> latest;
+
+    /** When the last survey ended. Written by the survey's thread. */
+    private volatile long endedNanos;
+
+    /**
+     * @param words this server's own responses, which need neither a connection nor a client certificate
+     * @param clientAddress a client port of this server; it returns null while none is open
+     * @param tls the stores of this server's secure client port; null if it has none
+     */
+    public EnsembleHealth(
+            ServerConfig config,
+            MemberView member,
+            FourLetterWords words,
+            Supplier<InetSocketAddress> clientAddress,
+            Supplier<SSLContext> tls) {
+        this.config = config;
+        this.member = member;
+        this.words = words;
+        this.clientAddress = clientAddress;
+        this.tls = tls;
+    }
+
+    /** Returns the fields for the page. The result completes on any thread. */
+    public CompletableFuture<Map<String, Object>> verdict() {
+        if (latest == null || (latest.isDone() && System.nanoTime() - endedNanos > SAME_NANOS)) {
+            latest = CompletableFuture.supplyAsync(this::survey, thread);
+        }
+        return latest;
+    }
+
+    private Map<String, Object> survey() {
+        try {
+            Ensemble own = config.ensemble() == null ? null : member.members();
+            List<AskedServer> servers = askAll(own);
+            Ensemble ensemble = own == null ? null : leadersList(servers, own);
+            if (ensemble != null) {
+                servers = membersOf(ensemble, servers);
+            }
+            Verdict verdict = Verdict.of(new Survey<>(servers, ensemble, queries).rows(), ensemble);
+            return Map.of(
+                    "time", System.currentTimeMillis(),
+                    "state", verdict.state().text(),
+                    "summary", verdict.summary(),
+                    "problems", verdict.problems(),
+                    "remarks",
+                            servers.stream()
+                                    .flatMap(server -> server.remarks().stream())
+                                    .toList());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
+        } finally {
+            endedNanos = System.nanoTime();
+        }
+    }
+
+    /** Asks this server, and the members that it knows. The ensemble is null on a standalone server. */
+    private List<AskedServer> askAll(Ensemble own) throws InterruptedException {
+        List<Long> ids = new ArrayList<>(List.of(ownId()));
+        if (own != null) {
+            own.peers().stream().map(Peer::sid).filter(id -> id != ownId()).forEach(ids::add);
+        }
+        // Each server may have two ports, and gets two commands.
+        return Parallel.map(
+                ids,
+                queries.timeout().multipliedBy(4),
+                id -> queries.ask(id, id == ownId() ? List.of(ownRoute(own)) : routes(own.peer(id), own)),
+                (id, failure) -> AskedServer.failed(id, id == ownId() ? ownRoute(own) : null, failure));
+    }
+
+    /** Only the leader's list counts the quorum. This server's list may differ during a rolling change, or after a missed reconfiguration. */
+    private static Ensemble leadersList(List<AskedServer> servers, Ensemble own) {
+        return servers.stream()
+                .filter(server -> server.report().mode() == Mode.LEADER)
+                .map(server -> server.peer().members())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(own);
+    }
+
+    /** Keeps a former member that still has a leader, because it may belong to a second ensemble. */
+    private List<AskedServer> membersOf(Ensemble ensemble, List<AskedServer> asked) {
+        List<AskedServer> servers = new ArrayList<>(asked);
+        servers.removeIf(server -> ensemble.peer(server.id()) == null
+                && server.id() != ownId()
+                && !server.report().hasLeader());
+        ensemble.peers().stream()
+                .filter(peer -> asked.stream().noneMatch(server -> server.id() == peer.sid()))
+                .forEach(peer -> servers.add(AskedServer.unasked(peer.sid(), List.of())));
+        servers.sort(Comparator.comparingLong(AskedServer::id));
+        return servers;
+    }
+
+    private long ownId() {
+        return config.ensemble() == null ? SurveyedServer.UNKNOWN_ID : config.serverId();
+    }
+
+    /** The address appears only in the advice. */
+    private Route ownRoute(Ensemble own) {
+        InetSocketAddress bound = clientAddress.get();
+        Peer line = own == null ? null : own.peer(ownId());
+        String host = line == null || line.hasWildcard()
+                ? "localhost"
+                : line.addresses().get(0).host();
+        String address = bound == null
+                ? host
+                : NetUtil.toSocketAddressString(
+                        bound.getAddress().isAnyLocalAddress() ? host : bound.getHostString(), bound.getPort());
+        return new Route(address, command -> {
+            try {
+                return words.answer(Word.valueOf(command.toUpperCase(Locale.ROOT)), 0);
+            } catch (IllegalStateException busy) {
+                throw new IOException("The server is too busy to report its state.", busy);
+            }
+        });
+    }
+
+    private List<Route> routes(Peer peer, Ensemble ensemble) throws IOException {
+        String name = peer.addresses().get(0).host();
+        if (new InetSocketAddress(name, 0).isUnresolved()) {
+            throw new UnknownHostException("DNS lookup of " + name + " failed.");
+        }
+        return new StatusPorts(config.listen())
+                .of(peer, ensemble).stream().map(this::route).toList();
+    }
+
+    private Route route(StatusPorts.Port port) {
+        String host = port.address().getHostString();
+        int number = port.address().getPort();
+        SSLContext context = port.tls() && tls != null ? tls.get() : null;
+        return new Route(
+                NetUtil.toSocketAddressString(host, number),
+                command ->
+                        FourLetterExchange.run(host, number, command, queries.timeout(), context, RESPONSE_BYTES_MAX));
+    }
+}

@@ -1,0 +1,72 @@
+package io.paddock.server.admin.console.members;
+
+import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.verdict.MemberComparison;
+import io.paddock.server.admin.verdict.Outcome;
+import io.paddock.server.admin.verdict.Parallel;
+import io.paddock.server.admin.verdict.Survey;
+import io.paddock.server.admin.verdict.SurveyedServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** The four-letter commands behind the console's verdict. Thread-safe. */
+final class StatusQueries implements Survey.Queries<AskedServer> {
+
+    /** As long as {@code paddock status} waits for a first response. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    @Override
+    public Duration timeout() {
+        return TIMEOUT;
+    }
+
+    /** Returns the first response on these routes. Without one, it prefers a failure which shows that the port is open. */
+    AskedServer ask(long id, List<AskedServer.Route> routes) {
+        AskedServer best = AskedServer.unasked(id, List.of());
+        for (AskedServer.Route route : routes) {
+            AskedServer server = AskedServer.ask(id, route);
+            if (server.isRunning()) {
+                return server.report().isPaddock() ? askPeer(server) : server;
+            } else if (!best.wasAsked() || (best.outcome() == Outcome.REFUSED && server.outcome() != Outcome.REFUSED)) {
+                best = server;
+            }
+        }
+        return best;
+    }
+
+    /** An earlier release may close the connection. Any other failure counts, because the missing response could hide a problem. */
+    private static AskedServer askPeer(AskedServer server) {
+        try {
+            AskedServer complete =
+                    server.withPeer(StatusParser.peer(server.route().exchange().ask("peer")));
+            long stated = complete.peer().id();
+            return stated == server.id() || stated == SurveyedServer.UNKNOWN_ID
+                    ? complete
+                    : AskedServer.unasked(
+                            server.id(),
+                            List.of(MemberComparison.wrongId(server.clientAddress(), server.id(), stated)));
+        } catch (IOException e) {
+            return Outcome.of(e) == Outcome.CLOSED ? server : AskedServer.failed(server.id(), server.route(), e);
+        }
+    }
+
+    @Override
+    public String askIfAllowed(AskedServer server, String command) {
+        try {
+            String response = server.route().exchange().ask(command);
+            return StatusParser.isNotAllowed(response) ? "" : response;
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    @Override
+    public List<AskedServer> askAgain(List<AskedServer> servers) throws InterruptedException {
+        return Parallel.map(
+                servers,
+                TIMEOUT.multipliedBy(2),
+                server -> AskedServer.ask(server.id(), server.route()).withPeer(server.peer()),
+                (server, failure) -> AskedServer.failed(server.id(), server.route(), failure));
+    }
+}
