@@ -1,5 +1,5 @@
 /*
- * Discovery and synchronization of three voters, with crashes, lost disks and weights.
+ * Discovery and synchronization of three voters, with crashes, lost disks, a shortened log and weights.
  * Run it with ./check. docs/internals/model.md has the bounds and says what is left out.
  *
  * There is no election: any server may lead, or connect to any leader, at any time.
@@ -32,11 +32,13 @@
 #define EMPTY_AFTERWARDS     17
 #define EMPTY_BY_ZXID        18
 #define NO_DATA_BEFORE       19
+#define SHORT_NOT_COUNTED    20
+#define SHORT_BY_ZXID        21
 #define rule(r) (without != r)
 
 /* Constant during a run. They come from the environment, so that one build serves all runs. */
 hidden byte weight;    /* of server 0; the others have 1 */
-hidden byte fragile;   /* the set of servers that may each lose their disk once */
+hidden byte fragile;   /* the set of servers that may each lose their disk once, or SHORTENED */
 hidden byte epochs;    /* the highest epoch */
 hidden byte txns;      /* the number of transactions, at most 3 */
 hidden byte without;   /* the removed rule, or 0 */
@@ -45,6 +47,7 @@ hidden byte witness;   /* 1: fail after a commit, the disk losses, and a second 
 /* Sets of servers and sets of transactions are bit masks. */
 #define ALL 7
 #define NOBODY 3
+#define SHORTENED 8    /* server 0 may lose the end of its log once */
 #define only(i) (1 << (i))
 #define has(set, i) (((set) >> (i)) & 1)
 #define subset(a, b) (((a) & ~(b)) == 0)
@@ -76,6 +79,7 @@ typedef Server {
     unsigned log : 3;
     unsigned last : 5;       /* the last zxid, which may be that of a snapshot */
     bit blank;               /* has no data, and knows that it must not vote */
+    bit shortened;           /* is blank, but keeps its epochs and the rest of its log, and may lead */
     /* As a learner. */
     unsigned leader : 2 = NOBODY;
     /* As a leader. Its epoch is the accepted one. */
@@ -146,7 +150,7 @@ inline recordCommit(set) {
 }
 
 /* Establishing.tryChooseEpoch. The epochs that learners have reported may be old, so any will do. */
-#define mayLead(epoch) (!L.blank && L.accepted < epoch && epoch <= epochs)
+#define mayLead(epoch) ((!L.blank || L.shortened) && L.accepted < epoch && epoch <= epochs)
 #define isBlank(i) server[i].blank
 inline lead(epoch) {
     leave(l);
@@ -161,6 +165,21 @@ inline lead(epoch) {
 
 #define holds(i) has(mark(i), k)
 
+/* Promises.mayCount and Promises.missing: a shortened log needs a quorum without itself, or all voters. */
+#define countsItself (!L.shortened || (L.promised | only(l)) == ALL || !rule(SHORT_NOT_COUNTED))
+
+/* MemberRecovery finds a log that ends before its mark. Only these transactions are left. */
+#define mayShorten (l == 0 && fragile == SHORTENED && !lost && (!witness || committed == 1 && proposed == 1))
+inline shorten(left) {
+    leave(l);
+    lost = SHORTENED;
+    L.last = (subset(L.log, left) -> L.last : lastZxid(L.log & left));
+    L.log = L.log & left;
+    L.blank = 1;
+    L.shortened = 1;
+    printf("%d loses the end of its log, and has log %d\n", l, L.log)
+}
+
 proctype Voter(byte l) {
     do
     :: d_step { mayLead(1) -> lead(1) }
@@ -168,7 +187,7 @@ proctype Voter(byte l) {
     :: d_step { mayLead(3) -> lead(3) }
     :: d_step { mayLead(4) -> lead(4) }
     :: d_step { /* Establishing.tryEndDiscovery */
-        L.step == ASKING && (quorum(L.promised | only(l)) || !rule(PROMISE_QUORUM)) &&
+        L.step == ASKING && (quorum(L.promised | countsItself << l) || !rule(PROMISE_QUORUM)) &&
             (!L.needsAll || (L.answered | only(l)) == ALL) ->
         L.step = WRITING;
         L.done = L.log;
@@ -179,6 +198,8 @@ proctype Voter(byte l) {
         L.step == WRITING ->
         L.step = WAITING;
         L.current = L.accepted;
+        L.blank = 0;
+        L.shortened = 0;
         printf("%d writes its currentEpoch\n", l)
     }
     :: d_step { /* Establishing.tryEstablish */
@@ -228,6 +249,10 @@ proctype Voter(byte l) {
         L.blank = !needed(l) && rule(NO_DATA_NO_VOTE);
         printf("%d loses its disk\n", l)
     }
+    :: d_step { mayShorten -> shorten(0) }
+    :: d_step { mayShorten -> shorten(1) }
+    :: d_step { mayShorten -> shorten(3) }
+    :: d_step { mayShorten -> shorten(7) }
     od
 }
 
@@ -284,6 +309,7 @@ proctype Learner(byte l; byte f) {
     }
     :: d_step { /* Establishing.onPromise */
         L.step == ASKING && mayConnect && !F.blank && fresh && !(ahead && rule(NOBODY_AHEAD)) &&
+            !(L.shortened && F.last > L.last && rule(SHORT_BY_ZXID)) &&
             !(emptyByEpoch && !L.firstLink && rule(EMPTY_IN_DISCOVERY)) ->
         connect();
         F.leader = (emptyByZxid -> l : NOBODY);
@@ -348,6 +374,7 @@ proctype Learner(byte l; byte f) {
             (quorum(those(follows)) || !rule(RESTORE_CONFIRMED)) ->
         connect();
         F.blank = 0;
+        F.shortened = 0;
         F.log = L.done;
         F.last = snapshotZxid;
         F.current = L.accepted;

@@ -21,6 +21,7 @@ package io.paddock.simulation;
  * @param fullDiskMs a disk has no room for more, for a while
  * @param rotMs a byte of an old log file changes on the disk of a process that is down
  * @param wipeMs a machine comes back with an empty disk that is known not to be new; at most one at a time
+ * @param shortenMs all servers stop, and logs lose their end or are replaced by copies of running servers
  * @param clockMs a wall clock jumps
  * @param snapshotMs a peer writes a snapshot
  * @param eagerSnapshot chance that a peer writes a snapshot when it begins to lead, of what may never be committed, as servers
@@ -46,6 +47,7 @@ record FaultPlan(
         long fullDiskMs,
         long rotMs,
         long wipeMs,
+        long shortenMs,
         long clockMs,
         long snapshotMs,
         double eagerSnapshot,
@@ -70,6 +72,7 @@ record FaultPlan(
                 some(luck, 0.2, 5_000, 40_000),
                 some(luck, 0.2, 5_000, 40_000),
                 profile == Profile.LOST_DISKS ? luck.between(1_500, 4_000) : some(luck, 0.2, 20_000, 60_000),
+                profile == Profile.LOST_DISKS ? some(luck, 0.6, 1_000, 4_000) : some(luck, 0.15, 4_000, 30_000),
                 some(luck, 0.3, 2_000, 30_000),
                 some(luck, 0.7, 500, 10_000),
                 luck.chance(0.5) ? 0.7 : 0,

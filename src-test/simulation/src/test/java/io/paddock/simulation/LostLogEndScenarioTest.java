@@ -72,7 +72,7 @@ class LostLogEndScenarioTest {
     void copiesOfRunningServersElectALeader() throws IOException {
         Stage stage = withCopiesOfRunningServers(1, 2, 3);
         stage.boot(1, 2, 3);
-        assertThat(stage.peer(1).isBlank()).isTrue();
+        assertThat(stage.peer(1).withholds()).isTrue();
         assertThat(stage.has(stage.leaderOf(1, 2, 3), "/a")).isTrue();
     }
 
@@ -82,7 +82,7 @@ class LostLogEndScenarioTest {
         stage.boot(1, 2);
         stage.pass(10_000);
         assertThat(stage.peer(1).serves() || stage.peer(2).serves()).isFalse();
-        assertThat(stage.peer(1).isBlank()).isTrue();
+        assertThat(stage.peer(1).withholds()).isTrue();
         assertThat(stage.peer(1).replica().historyReport().end().zxid()).isPositive();
         stage.boot(3);
         stage.done(stage.session(stage.leaderOf(1, 2, 3)).create("/b"));
@@ -114,6 +114,32 @@ class LostLogEndScenarioTest {
     }
 
     @Test
+    void copiesNeverGiveWayToAnEmptyVoterThatIsAQuorum() throws IOException {
+        Stage weighted =
+                Stage.of(Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, 3L))), 0, Variant.USUAL);
+        Stage stage = withCopiesOfRunningServers(weighted, 2, 3);
+        stage.peer(1).wipe();
+        stage.simulation().world().network().block(1, 2);
+        stage.simulation().world().network().block(1, 3);
+        stage.boot(1, 2, 3);
+        stage.pass(30_000);
+        stage.mend();
+        assertThat(stage.has(stage.leaderOf(1, 2, 3), "/a")).isTrue();
+    }
+
+    @Test
+    void anOldMessageDoesNotReplaceAnotherCopy() throws IOException {
+        Stage stage = withCopiesOfRunningServers(1, 2);
+        stage.boot(1, 2, 3);
+        stage.pass(150);
+        stage.peer(2).kill("test");
+        stage.pass(10_000);
+        assertThat(stage.peer(1).serves() || stage.peer(3).serves()).isFalse();
+        stage.boot(2);
+        assertThat(stage.has(stage.leaderOf(1, 2, 3), "/a")).isTrue();
+    }
+
+    @Test
     void anOldMessageDoesNotReplaceTheIntactVoter() throws IOException {
         Stage stage = withCopiesOfRunningServers(1, 2);
         stage.boot(1, 2, 3);
@@ -127,9 +153,9 @@ class LostLogEndScenarioTest {
 
     @Test
     void aCopyThatMissedTheFirstLeaderFollowsTheSecond() throws IOException {
-        Stage stage = withCopiesOfRunningServers(1, 2, 3);
+        Stage stage = withCopiesOfRunningServers(1, 2);
         stage.boot(1, 2, 3);
-        stage.await("server 1 discloses its log", () -> !stage.peer(1).isBlank());
+        stage.await("server 1 discloses its log", () -> !stage.peer(1).withholds());
         stage.simulation().world().network().block(1, 3);
         stage.leaderOf(2, 3);
         stage.peer(3).kill("test");

@@ -9,6 +9,7 @@ import io.paddock.common.protocol.Reconfig;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -287,6 +288,25 @@ class MembersScenarioTest {
         lone.leaderOf(1, 2, 3);
         assertThat(leader.ensemble().voters()).containsExactly(1L);
         assertThat(leader.knowsOfChange()).isFalse();
+    }
+
+    @Test
+    void aWithheldLogKeepsTheMembersThatItProposes() throws IOException {
+        Stage copied = Stage.ofChangingMembers(3, 1);
+        copied.boot(1, 2, 3);
+        SimPeer leader = copied.leaderOf(1, 2, 3);
+        Probe probe = copied.session(leader);
+        copied.pass(50);
+        copied.isolate(leader.sid());
+        change(probe, Members.line(4, false), null);
+        copied.pass(50);
+        copied.simulation().peers().values().forEach(peer -> peer.kill("test"));
+        copied.mend();
+        leader.storage().markNextLog();
+        copied.boot(1, 2, 3);
+        assertThat(copied.leaderOf(1, 2, 3)).isSameAs(leader);
+        copied.await(
+                "the new observer is a member", () -> copied.peer(1).ensemble().peer(4) != null);
     }
 
     /** H37: who is to get a vote has more than each of those who have one, and they need it. */

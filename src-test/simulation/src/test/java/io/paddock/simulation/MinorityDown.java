@@ -42,7 +42,8 @@ final class MinorityDown {
                     "L10",
                     limitMs,
                     // A reconfig request that was still in flight can make the stopped servers necessary.
-                    () -> running.stream().anyMatch(server -> leads(server, running)) || !areQuorum(running),
+                    () -> servers.stream().anyMatch(server -> !stopped.contains(server) && leads(server, running))
+                            || !areQuorum(running),
                     running + " have no leader");
         }
         for (SimPeer server : stopped) {
@@ -83,6 +84,7 @@ final class MinorityDown {
         return servers.stream().allMatch(server -> server.quorums().isQuorum(sids::contains));
     }
 
+    /** The leader itself need not be among these servers: a voter with a shortened log may lead them. */
     private boolean leads(SimPeer leader, List<SimPeer> running) {
         return leader.leads()
                 && leader.quorums()

@@ -45,6 +45,7 @@ final class RandomFaults {
         repeat(plan.fullDiskMs(), this::fillDisk);
         repeat(plan.rotMs(), this::rot);
         repeat(plan.wipeMs(), this::wipe);
+        repeat(plan.shortenMs(), new ShortenedLogFaults(world, luck.fork(), () -> faultsOn)::inject);
         repeat(plan.clockMs(), () -> any().clock().jumpWall(luck.between(-3_600_000, 3_600_000)));
         repeat(plan.snapshotMs(), this::snapshot);
         if (plan.killMs() > 0 && luck.chance(0.5)) {

@@ -1,6 +1,6 @@
 package io.paddock.simulation;
 
-/** Paths of the request pipeline that only unusual timing reaches. A run counts them, and a test requires each. */
+/** Paths that only unusual timing reaches. A run counts them, and a test requires each. */
 enum RarePath {
     READ_LOOKED_UP_BY_REPLICA,
     REQUEST_BEFORE_SESSION,
@@ -53,5 +53,7 @@ enum RarePath {
     READ_ONLY_READ,
     READ_ONLY_REFUSAL,
     READ_ONLY_UNCOMMITTED,
-    READ_ONLY_CONNECTION_CLOSED
+    READ_ONLY_CONNECTION_CLOSED,
+    SHORTENED_LOG_LEADS_QUORUM,
+    SHORTENED_LOG_LEADS_ALL
 }

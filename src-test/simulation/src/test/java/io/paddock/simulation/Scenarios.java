@@ -18,6 +18,7 @@ final class Scenarios {
             DiskScenarioTest.class,
             PowerScenarioTest.class,
             LostLogEndScenarioTest.class,
+            ShortenedCandidateScenarioTest.class,
             SlowFsyncScenarioTest.class,
             ElectionScenarioTest.class,
             MemberListScenarioTest.class,

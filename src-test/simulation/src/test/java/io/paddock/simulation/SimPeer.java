@@ -441,13 +441,24 @@ final class SimPeer implements Party {
         forgetHistory();
     }
 
-    /** The process has a history. If it has withheld that history so far, the history counts again. */
+    /** The process has a history. If it has withheld that history so far, it stays blank until it has the history of a later epoch. */
     void disclosesHistory() {
         if (withheld != null) {
             ghosts.found(withheld, process.replica().tree().lastZxid());
             storage.recovered(withheld);
             withheld = null;
-            wiped = false;
+        }
+    }
+
+    boolean withholds() {
+        return withheld != null;
+    }
+
+    /** The process withholds its history. It may have disclosed that history before. */
+    void withholdsHistory() {
+        if (withheld == null) {
+            withheld = ghosts.logged();
+            forgetHistory();
         }
     }
 

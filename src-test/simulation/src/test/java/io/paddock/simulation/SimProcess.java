@@ -43,6 +43,7 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Restoring;
 import io.paddock.server.zab.ages.SessionAges;
+import io.paddock.server.zab.history.Disclosure;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecentTxns;
@@ -122,6 +123,8 @@ final class SimProcess implements PeerWorld {
     private long lastStepMs;
     private long servedMs;
     private long roleSinceMs;
+    /** How this process disclosed its log when it was elected. */
+    private Disclosure shortenedAs = Disclosure.NONE;
     /** The end of its last pause. */
     private long resumedMs;
 
@@ -760,9 +763,20 @@ final class SimProcess implements PeerWorld {
         trace(() -> from + " -> " + to + (to instanceof Looking looking ? ": " + looking.why() : ""));
         if (from instanceof Looking looking) {
             heardVotes.decides(peer, to, looking.appointed());
-            if (!history.blank()) {
+            if (history.isWithheld()) {
+                peer.withholdsHistory();
+            } else if (!history.blank()) {
                 peer.disclosesHistory();
             }
+        }
+        if (to instanceof Establishing && history.disclosure() != Disclosure.NONE) {
+            shortenedAs = history.disclosure();
+        } else if (!(to instanceof Leading)) {
+            shortenedAs = Disclosure.NONE;
+        } else if (shortenedAs != Disclosure.NONE) {
+            boolean wasCandidate = shortenedAs == Disclosure.AS_CANDIDATE;
+            world.workload()
+                    .reached(wasCandidate ? RarePath.SHORTENED_LOG_LEADS_QUORUM : RarePath.SHORTENED_LOG_LEADS_ALL);
         }
         if (clientPort != null) {
             clientPort.periods().onTransition(replica, from, to, clock.localMs());

@@ -110,6 +110,9 @@ final class SimStorage {
     /** Whether injected corruption of a file or of the tree explains a quarantine. Reset by the next complete start. */
     private boolean mayQuarantine;
 
+    /** Whether the log was shortened, and no process has started with it yet. */
+    private boolean hasUnseenLoss;
+
     private boolean markTimerSet;
     private boolean purges = true;
 
@@ -252,8 +255,13 @@ final class SimStorage {
         }
     }
 
+    boolean hasUnseenLoss() {
+        return hasUnseenLoss;
+    }
+
     void started() {
         mayQuarantine = false;
+        hasUnseenLoss = false;
     }
 
     void recovered(GhostNode found) {
@@ -310,6 +318,11 @@ final class SimStorage {
 
     /** Turns the end of the newest log into zeros, from a position that the mark covers even after a power failure. */
     void loseEndOfLog() {
+        loseEndOfLog(Long.MAX_VALUE);
+    }
+
+    /** The same, with at most that many of the bytes that the mark covers. */
+    void loseEndOfLog(long bytesMax) {
         try {
             List<LogFile> logs = LogFile.list(disk, DIRECTORY);
             ByteBuffer mark = disk.durableCopy().tryRead(DIRECTORY.resolve(FsyncMark.NAME), 0, 5 * Long.BYTES);
@@ -317,7 +330,9 @@ final class SimStorage {
             if (newest != null && mark != null && isIntact(mark) && mark.getLong(0) == newest.zxid()) {
                 long markedBytes = Math.min(mark.getLong(Long.BYTES), disk.size(newest.path()));
                 if (markedBytes > LogFormat.HEADER_BYTES) {
-                    disk.zeroFrom(newest.path(), (int) luck.between(LogFormat.HEADER_BYTES, markedBytes - 1));
+                    long first = Math.max(LogFormat.HEADER_BYTES, markedBytes - bytesMax);
+                    disk.zeroFrom(newest.path(), (int) luck.between(first, markedBytes - 1));
+                    hasUnseenLoss = true;
                 }
             }
         } catch (IOException e) {
@@ -339,7 +354,24 @@ final class SimStorage {
             later.append(next, new byte[64]);
         }
         disk.delete(DIRECTORY.resolve("log." + Long.toHexString(next)));
+        disk.forceDirectory(DIRECTORY);
         mayQuarantine = true;
+        hasUnseenLoss = true;
+    }
+
+    /** The same in a random run. It ends the disk's injected faults. It does nothing on a small disk, or without a log that another can follow. */
+    void tryMarkNextLog() {
+        disk.losePowerAfter(-1);
+        disk.failForceAfter(-1);
+        makeRoom();
+        try {
+            List<LogFile> logs = LogFile.list(disk, DIRECTORY);
+            if (small == null && !logs.isEmpty() && logs.get(logs.size() - 1).zxid() <= durable.zxid) {
+                markNextLog();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void damageLog(long position) throws IOException {
@@ -573,7 +605,7 @@ final class SimStorage {
         add(() -> {
             force();
             keeper.persistEpochs(accepted, current, () -> {});
-            if (restored || (currentEpoch == 0 && current > 0)) {
+            if (restored || current > currentEpoch) {
                 restored = false;
                 peer.hasDataAgain();
             }

@@ -39,8 +39,19 @@ record SimWorld(
         boolean others = membersInForce().stream()
                 .allMatch(members -> members.isQuorum(sid -> sid != victim.sid()
                         && committed.isPrefixOf(workload.peers().get(sid).durable())));
-        boolean alone = workload.peers().values().stream().noneMatch(peer -> peer != victim && peer.isBlank());
-        return others && alone && victim.owesNothing();
+        return others && othersAreIntact(victim) && victim.owesNothing();
+    }
+
+    /** Whether the others are an intact quorum. While all servers are down, that server may then lose any transactions. */
+    boolean hasIntactQuorumWithout(SimPeer victim) {
+        return othersAreIntact(victim)
+                && membersInForce().stream().allMatch(members -> members.decidesWithout(victim.sid()));
+    }
+
+    private boolean othersAreIntact(SimPeer victim) {
+        return workload.peers().values().stream()
+                .noneMatch(peer ->
+                        peer != victim && (peer.isBlank() || peer.storage().hasUnseenLoss()));
     }
 
     /**
@@ -65,7 +76,8 @@ record SimWorld(
                 || looksNew
                 || members.decidesWithout(victim.sid())
                 || !victim.owesNothing()
-                || others.stream().anyMatch(SimPeer::isBlank)) {
+                || others.stream()
+                        .anyMatch(peer -> peer.isBlank() || peer.storage().hasUnseenLoss())) {
             return false;
         }
         return !victim.deciders().isQuorum(sid -> sid == victim.sid())

@@ -31,6 +31,9 @@ class SimulationTest {
             RarePath.READ_ONLY_UNCOMMITTED,
             RarePath.READ_ONLY_CONNECTION_CLOSED);
 
+    private static final Set<RarePath> SHORTENED_LOG_PATHS =
+            Set.of(RarePath.SHORTENED_LOG_LEADS_QUORUM, RarePath.SHORTENED_LOG_LEADS_ALL);
+
     static List<String> profiles() {
         String given = System.getProperty("profile", System.getProperty("seed") == null ? null : "full");
         return given == null ? List.of("full", "directed") : List.of(given);
@@ -72,18 +75,25 @@ class SimulationTest {
         // This needs a thousand sessions. A scenario requires it.
         missing.remove(RarePath.REFUSED_FOR_SESSIONS);
         missing.removeAll(LATE_PATHS);
-        requireReached(missing, 10_000);
+        missing.removeAll(SHORTENED_LOG_PATHS);
+        requireReached(missing, Profile.FULL, 10_000);
     }
 
     @Test
     @Tag("long")
     void wholeRunsReachTheLatePaths() {
-        requireReached(EnumSet.copyOf(LATE_PATHS), 60_000);
+        requireReached(EnumSet.copyOf(LATE_PATHS), Profile.FULL, 60_000);
     }
 
-    private static void requireReached(Set<RarePath> missing, long runMs) {
+    @Test
+    @Tag("long")
+    void shortenedLogsWinElectionsInRandomRuns() {
+        requireReached(EnumSet.copyOf(SHORTENED_LOG_PATHS), Profile.LOST_DISKS, Profile.LOST_DISKS.faultsMs());
+    }
+
+    private static void requireReached(Set<RarePath> missing, Profile profile, long runMs) {
         for (long seed = 1; seed <= 300 && !missing.isEmpty(); seed++) {
-            Simulation simulation = new RandomRun(seed, Profile.FULL, Trace.Told.NOTHING).simulation();
+            Simulation simulation = new RandomRun(seed, profile, Trace.Told.NOTHING).simulation();
             simulation.bootAll();
             simulation.run(runMs);
             simulation.world().workload().committed().catchUp();

@@ -101,7 +101,7 @@ public final class FastElection {
         this.oracle = oracle;
         this.sid = sid;
         this.rotation = new CandidateRotation(sid);
-        this.shortenedLogs = new ShortenedLogs(sid, this::peer);
+        this.shortenedLogs = new ShortenedLogs(sid, options.unheardMsMax(), this::peer);
         this.emptyVoter = new EmptyVoter(sid, ensemble, options, this::peer);
         this.options = options;
         this.deciders = deciders;
@@ -263,7 +263,7 @@ public final class FastElection {
     /** The leader that was elected is established in this epoch: newcomers must hear the same from all (hazard H16). */
     public void onEstablished(long epoch) {
         decided = new Vote(decided.leader(), decided.zxid(), epoch);
-
+        shortenedLogs.onEstablished();
         rotation.reset();
     }
 
@@ -412,7 +412,7 @@ public final class FastElection {
         if (!looks()) {
             return;
         }
-        if (decideAtMs >= 0 && nowMs >= decideAtMs + shortenedLogs.extraWaitMs(proposal, deciders, options)) {
+        if (decideAtMs >= 0 && nowMs >= decideAtMs && !shortenedLogs.awaitsCandidate(proposal, deciders, nowMs)) {
             decide(proposal, round);
         } else if (decideAtMs < 0 && winsByOracle(nowMs)) {
             decide(proposal, round);
@@ -508,7 +508,11 @@ public final class FastElection {
         }
         LongFunction<Heard> heard = voter -> peer(voter).inRound;
         LongFunction<Heard> settled = voter -> peer(voter).report();
-        if (n.round() == round && isQuorumOf(heard, news, Heard::sameLeader) && leadsItself(heard, leader, round)) {
+        // The sender may have decided before it heard of a withheld log.
+        if (n.round() == round
+                && isQuorumOf(heard, news, Heard::sameLeader)
+                && leadsItself(heard, leader, round)
+                && !shortenedLogs.awaitsCandidate(n.vote(), deciders, nowMs)) {
             decide(n.vote(), round);
             return;
         }

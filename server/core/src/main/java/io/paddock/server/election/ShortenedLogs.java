@@ -13,15 +13,23 @@ public final class ShortenedLogs {
     /** Not -1, which is the epoch of a new server. */
     private static final long NOT_DISCLOSED = Long.MIN_VALUE;
 
+    private static final long NOT_WAITING = Long.MIN_VALUE;
+
     private final long sid;
+
+    /** How long an intact quorum waits for a withheld log. */
+    private final long waitMs;
 
     private final LongFunction<PeerRecord> peers;
 
     /** The current epoch in which this server needs all voters for a decision. */
     private long disclosedEpoch = NOT_DISCLOSED;
 
-    ShortenedLogs(long sid, LongFunction<PeerRecord> peers) {
+    private long waitEndsMs = NOT_WAITING;
+
+    ShortenedLogs(long sid, long waitMs, LongFunction<PeerRecord> peers) {
         this.sid = sid;
+        this.waitMs = waitMs;
         this.peers = peers;
     }
 
@@ -39,9 +47,28 @@ public final class ShortenedLogs {
         return message != null && isEmpty(message.vote());
     }
 
+    /** Whether a quorum has said in this election that it leads or follows. */
+    public boolean quorumHasDecided(Quorums deciders) {
+        return deciders.isQuorum(voter -> peers.apply(voter).report() != null);
+    }
+
+    /** Whether that voter supports a history that is behind this one both in the order of votes and by its last zxid. */
+    public boolean votesForOlder(long voter, Vote own) {
+        Heard message = peers.apply(voter).inElection;
+        if (message == null) {
+            return false;
+        }
+        Vote theirs = message.vote();
+        return theirs.zxid() >= 0 && own.isAheadOf(theirs) && own.zxid() > theirs.zxid();
+    }
+
     /** Whether the sender of that vote must learn at once that this server may withhold a log. */
     static boolean mustWarn(Candidacy candidacy, Vote vote) {
-        return candidacy.blank() && candidacy.currentEpoch() > 0 && isEmpty(vote);
+        return candidacy.blank() && mayBeAhead(candidacy.currentEpoch(), vote);
+    }
+
+    private static boolean mayBeAhead(long withheldEpoch, Vote vote) {
+        return withheldEpoch > 0 && vote.zxid() >= 0 && withheldEpoch >= vote.peerEpoch();
     }
 
     private static boolean isEmpty(Vote vote) {
@@ -55,24 +82,31 @@ public final class ShortenedLogs {
 
     /** This server can always join a quorum that has decided without it. A later epoch shows such a decision too. */
     boolean mayDecide(Candidacy candidacy, Vote vote, Quorums deciders, LongPredicate showsNoNewerData) {
-        return candidacy.currentEpoch() != disclosedEpoch
+        return candidacy.currentEpoch() > disclosedEpoch
                 || vote.peerEpoch() > disclosedEpoch
-                || deciders.isQuorum(voter -> peers.apply(voter).report() != null)
+                || quorumHasDecided(deciders)
                 || deciders.voters().stream()
                         .filter(voter -> voter != sid && deciders.weight(voter) > 0)
                         .allMatch(voter -> peers.apply(voter).cannotVote() || showsNoNewerData.test(voter));
     }
 
     /**
-     * How much longer a quorum for an empty history waits, so that a voter can disclose its log. The wait has a limit, because a voter that has
-     * really lost its data may report the same.
+     * Whether a quorum for that proposal still waits for a withheld log to become a candidate. The wait has a limit, because that log may be
+     * older, and a voter that has really lost its data may report the same. A new round does not extend the limit.
      */
-    long extraWaitMs(Vote proposal, Quorums deciders, ElectionOptions options) {
-        boolean mayBeWithheld = isEmpty(proposal)
-                && deciders.voters().stream()
-                        .map(peers::apply)
-                        .anyMatch(peer ->
-                                peer.cannotVote() && peer.inElection.vote().peerEpoch() > 0);
-        return mayBeWithheld ? options.unheardMsMax() : 0;
+    boolean awaitsCandidate(Vote proposal, Quorums deciders, long nowMs) {
+        boolean mayBeWithheld = deciders.voters().stream()
+                .map(peers::apply)
+                .anyMatch(peer ->
+                        peer.cannotVote() && mayBeAhead(peer.inElection.vote().peerEpoch(), proposal));
+        if (mayBeWithheld && waitEndsMs == NOT_WAITING) {
+            waitEndsMs = nowMs + waitMs;
+        }
+        return mayBeWithheld && nowMs < waitEndsMs;
+    }
+
+    /** This server serves, so its next election may wait again. */
+    void onEstablished() {
+        waitEndsMs = NOT_WAITING;
     }
 }

@@ -31,7 +31,7 @@ final class Candidate implements Promises.Election {
     Candidacy candidacy(boolean wasElectedInVain) {
         Candidacy.Kind kind = kind();
         boolean fresh = history.fresh() && kind == Candidacy.Kind.VOTER;
-        return fresh ? Candidacy.FRESH : new Candidacy(kind, history.end(), history.currentEpoch(), wasElectedInVain);
+        return fresh ? Candidacy.FRESH : new Candidacy(kind, history.end(), history.votingEpoch(), wasElectedInVain);
     }
 
     Candidacy.Kind kind() {

@@ -105,13 +105,13 @@ final class RoleMachine {
     /** Call after each event. An election can end as soon as it starts, so each start is followed by another pass. */
     void settle() {
         do {
+            updateWithheldVote();
             switch (phase) {
                 case UNATTACHED, RESUMING_LOG, BACKING_OFF, AWAITING_DISK -> whileWaiting();
                 case ELECTING -> whileElecting();
                 case ESTABLISHING, JOINING -> updateElectionMembers();
                 case LEADING, FOLLOWING -> whileServing();
             }
-            discloseWithheldVote();
             dropSupersededData();
         } while (phase.isBeforeElection() && tryStartElection());
     }
@@ -124,7 +124,7 @@ final class RoleMachine {
      */
     private void whileWaiting() {
         if (history.atRest() && candidate.kind() == Candidacy.Kind.VOTER) {
-            self.configuration().onLogEnds(history.end(), world);
+            self.configuration().onLogEnds(history.storedEnd(), world);
         }
         updateElectionMembers();
     }
@@ -231,10 +231,11 @@ final class RoleMachine {
         return true;
     }
 
-    private void discloseWithheldVote() {
-        if (withheldVote.isDue(phase == Phase.ELECTING, nowMs())) {
-            withheldVote.disclose();
-            lookAgain("no quorum has complete data, so this server votes with what is left of its log");
+    private void updateWithheldVote() {
+        String change = withheldVote.update(phase, nowMs());
+        if (change != null) {
+            election.takeOutcome(); // The server has decided with the claim that it has just changed.
+            lookAgain(change);
         }
     }
 

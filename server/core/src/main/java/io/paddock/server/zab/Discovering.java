@@ -272,7 +272,7 @@ public final class Discovering implements EnsembleRole, Joining {
 
     private EnsembleRole promise(long nowMs, EnsembleEffects effects) {
         // -1: synchronize me, but do not count me. We gave this epoch's promise already, or have no right to one.
-        long current = promiseCounts ? self.history().currentEpoch() : -1;
+        long current = promiseCounts ? self.history().votingEpoch() : -1;
         byte[] data = new WireOutput(4).int32((int) current).toByteArray();
         // A promise that counts must state the true history, because the leader checks that nobody is ahead of it.
         // The leader must also see that a voter is empty.

@@ -2,6 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.zab.history.Disclosure;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Learner;
@@ -36,7 +37,7 @@ import java.util.function.LongPredicate;
  *   <li>Our own promise is on disk before others are asked for theirs, our epoch before we count ourselves.
  * </ol>
  *
- * <p>{@link Promises} keeps the first two steps true when the shared peer has lost its disk.
+ * <p>{@link Promises} keeps the first two steps true when the shared peer has lost its disk, or when this leader has lost the end of its log.
  *
  * <p>With an oracle the quorum may be this peer alone, and the second step holds only as far as the oracle is right.
  */
@@ -190,7 +191,8 @@ public final class Establishing implements EnsembleRole {
         history.persistEpochs(epoch, history.currentEpoch(), effects);
     }
 
-    private boolean isQuorum(LongPredicate servers) {
+    private boolean isQuorum(LongPredicate present) {
+        LongPredicate servers = present.and(promises::mayCount);
         return deciders().isQuorum(servers) && self.guard().mayEstablish(servers);
     }
 
@@ -246,6 +248,10 @@ public final class Establishing implements EnsembleRole {
                         learner, learner + " has a later zxid than this server: " + Zxid.toHex(packet.zxid()), effects);
                 promises.onRefused(learner.sid());
                 return this;
+            }
+            if (theirs != -1 && promises.mayHaveLostTail(learner.sid(), packet.zxid())) {
+                history.yieldTo(theirs);
+                return resign(learner + " has transactions after the end of this server's incomplete log", effects);
             }
             promises.onResponse(learner, theirs);
             tryEndDiscovery(nowMs, effects);
@@ -341,9 +347,12 @@ public final class Establishing implements EnsembleRole {
         tryEndDiscovery(nowMs, effects);
         if (nowMs - Math.max(stepStartMs, movedMs) > self.options().initLimitMs()) {
             List<Long> missing = step == Step.ASKING ? promises.missing(nowMs) : List.of();
+            String cause = history.disclosure() == Disclosure.AS_VOTER
+                    ? "this server's log is incomplete"
+                    : "a voter that every quorum needs has no data";
             String what = missing.isEmpty()
                     ? "no quorum connected"
-                    : "a voter that every quorum needs has no data, and the voters " + missing + " did not connect";
+                    : cause + ", and the voters " + missing + " did not connect";
             return resign(what + " within " + self.options().initLimitMs() + " ms", effects);
         }
         if (step == Step.ASKING && LookingVoters.isLate(stepStartMs, nowMs) && needsRefusedPromise(nowMs)) {
@@ -354,7 +363,7 @@ public final class Establishing implements EnsembleRole {
                     "the voters " + promises.refused() + " cannot promise epoch " + epoch + " to this server", effects);
         }
         lookingVoters.onTick(nowMs);
-        if (lookingVoters.leaveNoQuorum(this::isHere)) {
+        if (lookingVoters.leaveNoQuorum(this::isHere) || needsLookingVoter(nowMs)) {
             return resign(lookingVoters.toString(), effects);
         }
         learners.dropIdle(nowMs, false, effects);
@@ -363,6 +372,15 @@ public final class Establishing implements EnsembleRole {
             learners.ping(Zxid.of(epoch, 0), ReportConfirmation.NONE, effects);
         }
         return this;
+    }
+
+    /** A leader with a shortened log needs more than a quorum. The other voters should not wait for its timeout. */
+    private boolean needsLookingVoter(long nowMs) {
+        return switch (history.disclosure()) {
+            case NONE -> false;
+            case AS_CANDIDATE -> !isQuorum(sid -> !lookingVoters.includes(sid));
+            case AS_VOTER -> promises.missing(nowMs).stream().anyMatch(lookingVoters::includes);
+        };
     }
 
     /** Only another epoch or another leader can help then. */

@@ -320,6 +320,8 @@ class FastElectionTest {
         assertThat(elections.elected).isEmpty();
         elections.start(2, 0x100000002L, 1);
         elections.pass(1_300);
+        assertThat(elections.elected).as("3 may withhold a newer log").isEmpty();
+        elections.pass(1_500);
         assertThat(elections.elected).as("3 joins whom the others follow").isEqualTo(leaders(2, 2, 2));
     }
 

@@ -73,6 +73,11 @@ public final class History {
     /** Where the log really ends while it is {@link #withhold withheld}; otherwise -1. */
     private long withheldEnd = -1;
 
+    private Disclosure disclosure = Disclosure.NONE;
+
+    /** See {@link #votingEpoch}. */
+    private long votingEpochMax = Long.MAX_VALUE;
+
     private boolean skipsLog;
     private boolean snapshotRequested;
 
@@ -363,7 +368,7 @@ public final class History {
     public void replace(long link, long zxid, EnsembleEffects effects) {
         requireCommitsKept(zxid);
         fresh = false;
-        withheldEnd = -1;
+        dropShortenedLog();
         skipsLog = false;
         outstanding.clear();
         outstandingBytes = 0;
@@ -380,6 +385,9 @@ public final class History {
             String what = current > accepted ? "an epoch was not promised" : "an epoch goes back";
             throw new InvariantViolation(
                     what + ": new acceptedEpoch " + accepted + ", new currentEpoch " + current, this);
+        }
+        if (current > currentAsked) {
+            dropShortenedLog();
         }
         acceptedAsked = accepted;
         leadership = current > currentAsked ? null : leadership;
@@ -427,8 +435,9 @@ public final class History {
         forget();
     }
 
-    /** Before the first step: the log has lost fsynced transactions, so this server starts as one without data (hazard H42). */
+    /** The log has lost fsynced transactions, so this server acts as one without data (hazard H42). Nothing may have been appended since. */
     public void withhold() {
+        disclosure = Disclosure.NONE;
         withheldEnd = end;
         endAt(-1);
     }
@@ -443,9 +452,30 @@ public final class History {
     }
 
     /** Takes back {@link #withhold}: this server continues with what is left of its log. */
-    public void disclose() {
+    public void disclose(Disclosure how) {
+        disclosure = how;
         endAt(withheldEnd);
         withheldEnd = -1;
+    }
+
+    public Disclosure disclosure() {
+        return disclosure;
+    }
+
+    /** The epoch that this server states in votes and promises. It is the current epoch, unless a shortened log has {@link #yieldTo yielded}. */
+    public long votingEpoch() {
+        return Math.min(currentEpoch, votingEpochMax);
+    }
+
+    /** A voter with that earlier epoch has a later last zxid than this shortened log. From now on, that voter is ahead in the order of votes too. */
+    public void yieldTo(long epoch) {
+        votingEpochMax = Math.min(votingEpochMax, epoch);
+    }
+
+    private void dropShortenedLog() {
+        withheldEnd = -1;
+        disclosure = Disclosure.NONE;
+        votingEpochMax = Long.MAX_VALUE;
     }
 
     private void endAt(long zxid) {
@@ -456,7 +486,7 @@ public final class History {
 
     /** This server continues as one without data, until a snapshot replaces its files. */
     public void forget() {
-        withheldEnd = -1;
+        dropShortenedLog();
         fresh = false;
         skipsLog = false;
         endAt(-1);

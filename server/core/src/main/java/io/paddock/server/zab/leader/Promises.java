@@ -2,6 +2,7 @@ package io.paddock.server.zab.leader;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.zab.history.Disclosure;
 import io.paddock.server.zab.history.Self;
 import java.util.List;
 import java.util.TreeSet;
@@ -17,6 +18,14 @@ import java.util.TreeSet;
  *   <li>The voter's epoch stays 0 until it has a leader's whole history. So the rule survives every restart.
  *   <li>A promise from before the loss may have been overtaken by an epoch that only the lost disk knew. So a voter without data counts only
  *       if this leader knew of the voter before it chose its epoch. Every promise is then younger than the loss.
+ * </ol>
+ *
+ * <p>A leader whose log has lost its end (hazard H42) loses no committed transaction that another voter has:
+ *
+ * <ol>
+ *   <li>It needs the promises of a quorum without itself, or of all voters with data. So one of them reports each such transaction.
+ *   <li>None of them is ahead in the order of votes. The leader's complete log would have passed that test too, so it had the transaction.
+ *   <li>None of them has a later last zxid. What is left of the log is a prefix that reaches the transaction's zxid, so it has the transaction.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -111,9 +120,34 @@ public final class Promises {
         return List.copyOf(refused);
     }
 
+    /** Whether that server may count in a quorum. A candidate with a shortened log counts again once it enters its epoch. */
+    public boolean mayCount(long sid) {
+        return sid != self.sid() || self.history().disclosure() != Disclosure.AS_CANDIDATE;
+    }
+
+    /** Whether this leader's log is shortened, and a voter that could lead instead may have some of the lost transactions. */
+    public boolean mayHaveLostTail(long voter, long zxid) {
+        Ensemble members = self.configuration().current();
+        return self.history().disclosure() != Disclosure.NONE
+                && zxid > self.history().end()
+                && members.isVoter(voter)
+                && members.weight(voter) > 0;
+    }
+
     /** Returns the voters for which discovery must wait even if a quorum has promised. */
     public List<Long> missing(long nowMs) {
         Ensemble members = self.configuration().current();
+        TreeSet<Long> missing = new TreeSet<>(missingForEmptyVoter(members, nowMs));
+        if (self.history().disclosure() == Disclosure.AS_VOTER) {
+            members.voters().stream()
+                    .filter(voter -> members.weight(voter) > 0 && !checked.contains(voter))
+                    .filter(voter -> !election.hasReportedNoData(voter))
+                    .forEach(missing::add);
+        }
+        return List.copyOf(missing);
+    }
+
+    private List<Long> missingForEmptyVoter(Ensemble members, long nowMs) {
         if (empty.stream().allMatch(members::decidesWithout)) {
             return List.of();
         }

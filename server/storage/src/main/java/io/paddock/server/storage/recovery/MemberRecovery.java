@@ -64,7 +64,7 @@ public final class MemberRecovery {
                     "The transaction log ends at {}, but {} records that more was fsynced. Either these files were"
                             + " copied from a running server, or the disk has lost acknowledged writes.\n"
                             + "  This server does not vote until it has synced from a leader, or until all voters are"
-                            + " running and have no quorum without it.\n"
+                            + " running and have no quorum without it. It may lead a quorum that has older data.\n"
                             + "  To accept the loss and vote at once, remove that file and restart this server.",
                     Zxid.toHex(state.lastZxid()),
                     logDirectory.resolve(FsyncMark.NAME));
