@@ -54,6 +54,21 @@ class ManualTest {
                 .isBetween(1L, (long) WORDS_MAX);
     }
 
+    /** The storage module has no configuration keys, so each such string in it is a file's name or the start of one. */
+    @Test
+    void thePageOnTheDataDirectoryNamesEveryPaddockFileOfTheStorage() throws IOException {
+        Pattern fileName = Pattern.compile("\"(paddock\\.[a-z][a-z.-]*)");
+        Set<String> names = new HashSet<>();
+        try (Stream<Path> files = Files.walk(ROOT.resolve("server/storage/src/main/java"))) {
+            for (Path source : files.filter(Files::isRegularFile).toList()) {
+                fileName.matcher(Files.readString(source)).results().forEach(name -> names.add("`" + name.group(1)));
+            }
+        }
+        assertThat(names).contains("`paddock.lock");
+        assertThat(Files.readString(DOCS.resolve("operations/data-directory.md")))
+                .contains(names);
+    }
+
     @Test
     void theManualHasNoLabelsAndNoCommitHashes() throws IOException {
         List<String> found = new ArrayList<>();
