@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.checks.HeapNeed;
 import io.paddock.server.doctor.report.Check;
@@ -10,6 +11,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
+import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
@@ -44,6 +46,9 @@ final class DataCheck {
     private final DataDirs directories;
     private final boolean isRunning;
     private final Report report;
+
+    /** Whether the latest {@link #load} has found a voter that would ask the others before it votes. */
+    private boolean isEmptyVoter;
 
     /** A server that is running holds the lock on its directories itself. */
     DataCheck(ServerConfig config, boolean isRunning, Report report) {
@@ -135,6 +140,18 @@ final class DataCheck {
     }
 
     private void reportNoData(Path directory, String message) {
+        if (isEmptyVoter) {
+            report.warning(
+                    Check.DATA,
+                    directory,
+                    message + " If another voter has data, this server does not vote until it has synced from a leader:"
+                            + " after the loss of a disk, its vote could erase acknowledged writes.",
+                    "Check dataDir, dataLogDir and their mounts. A new ensemble needs nothing more, and neither does one whose other"
+                            + " voters have a quorum. Otherwise, if a running voter has the newest data, run paddock init --force"
+                            + " --myid=" + config.serverId() + " on this stopped server. See"
+                            + " docs/operations/membership.md#servers-with-an-empty-data-directory.");
+            return;
+        }
         report.warning(
                 Check.DATA,
                 directory,
@@ -176,6 +193,10 @@ final class DataCheck {
         if (config.ensemble() != null) {
             new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
         }
+        isEmptyVoter = state.fresh();
+        if (state.shortened() && !isRunning) { // A running server moves the mark while the log is read.
+            reportWithheldVote(state.lastZxid());
+        }
         if (state.statistics().digestMismatches() > 0) {
             report.warning(
                     Check.DATA,
@@ -188,6 +209,18 @@ final class DataCheck {
         }
         Tree tree = state.tree();
         return new DataSize(tree.size(), tree.heapBytes(), TreeSize.of(tree));
+    }
+
+    private void reportWithheldVote(long lastZxid) {
+        report.warning(
+                Check.DATA,
+                directories.logs(),
+                "The transaction log ends at " + Zxid.toHex(lastZxid) + ", but " + FsyncMark.NAME
+                        + " records that more was fsynced,"
+                        + " as in a copy from a running server. This server withholds its vote, which could erase acknowledged"
+                        + " writes that only an absent voter has.",
+                "Start all voters. To accept the loss instead, delete " + FsyncMark.NAME
+                        + ". See docs/runbooks/corrupt-data.md#the-end-of-the-log-is-missing.");
     }
 
     /** An incomplete snapshot is normal: the server may be writing it. */

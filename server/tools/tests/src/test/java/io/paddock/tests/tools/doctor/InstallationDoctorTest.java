@@ -263,6 +263,38 @@ class InstallationDoctorTest {
     }
 
     @Test
+    void anEmptyVoterIsToldThatItDoesNotVoteUnlessItWasDeclaredNew() throws Exception {
+        Path config = config(members("127.0.0.1", zookeeper.port()));
+        FileTree.delete(directory.resolve("data/version-2"));
+        assertThat(Diagnosis.of(config).entries("findings"))
+                .anyMatch(finding -> finding.matches("warning data .*does not vote.*erase acknowledged writes.*"));
+        Files.createFile(directory.resolve("data/initialize"));
+        assertThat(Diagnosis.of(config).entries("findings")).noneMatch(finding -> finding.contains("does not vote"));
+    }
+
+    @Test
+    void aCopyOfARunningServerIsToldThatItWithholdsItsVote() throws Exception {
+        // With ZooKeeper's client port, the doctor would take the copy for a running server's files.
+        Path config = config(members("127.0.0.1", zookeeper.port()), "clientPort=" + FreePorts.one());
+        Path copy = directory.resolve("data/version-2");
+        Path source = directory.resolve("source/data/version-2");
+        FileTree.delete(copy);
+        try (ServerProcess server = ServerSetup.of(Installation.paddock(), directory.resolve("source"))
+                        .config("preAllocSize", "64")
+                        .start();
+                Client client = Client.open(server.connectString())) {
+            client.create(NewNode.persistent("/before")).join();
+            FileTree.copy(source, copy);
+            client.create(NewNode.persistent("/during")).join();
+            eventually(() -> {
+                Files.write(copy.resolve("paddock.forced"), Files.readAllBytes(source.resolve("paddock.forced")));
+                assertThat(Diagnosis.of(config).entries("findings"))
+                        .anyMatch(finding -> finding.matches("warning data .*withholds its vote.*"));
+            });
+        }
+    }
+
+    @Test
     void anUnreadableLogIsABlocker() throws Exception {
         Path config = config();
         assumeThat(log().toFile().setReadable(false, false) && !Files.isReadable(log()))
