@@ -73,6 +73,7 @@ jobs:
           path: |
             target/steps
             target/soak
+            target/procedures/*/*/*/server.out
             */target/surefire-reports
             */*/target/surefire-reports
             server/*/tests/target/surefire-reports

@@ -250,6 +250,7 @@ STEPS = [
     maven("large-console", "server/node/tests", "ConsoleMillionChildren", "-Dconsole.million=true", programs=BROWSER),
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
     maven("all-leaks", "src-test/cluster", "LeakTest", "-Dleaks=all"),
+    maven("procedures", "src-test/cluster", "OperatorProcedures", "-Dprocedures=."),
     *(Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS) for each in RELEASES),
     *(
         Step(f"old-tools-{each}", f"src-test/cluster/mixed-releases {each} ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",))

@@ -127,9 +127,14 @@ public final class ServerProcess implements AutoCloseable {
         return awaitExit();
     }
 
-    private void demandBlocker() throws IOException {
+    /** Returns the report of Paddock's doctor on this server's configuration and files. The server must have a port. */
+    public String doctorReport() throws IOException {
         Process doctor = setup.doctor(port).redirectErrorStream(true).start();
-        String report = new String(doctor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new String(doctor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private void demandBlocker() throws IOException {
+        String report = doctorReport();
         if (!report.contains("\nBLOCKER [")) {
             throw new AssertionError(
                     "The server is to refuse this start, but zkDoctor.sh finds no blocker:\n" + report);

@@ -1,0 +1,22 @@
+package io.paddock.cluster.procedures;
+
+/** The cases in which Paddock may refuse to serve although ZooKeeper serves. Each prevents a loss, which the doctor must name before the start. */
+enum Refusal {
+    /** Empty voters could elect a leader that lacks writes which only their lost disks and an absent server had. */
+    EMPTY_VOTERS("its vote could erase acknowledged writes", "this server has no data but others do"),
+    /** Voters whose logs have lost their ends could elect a leader that lacks writes which only an absent voter has. */
+    SHORTENED_LOGS("withholds its vote, which could erase acknowledged writes", "records that more was fsynced"),
+    /** The tree would lack the transactions between a snapshot and the next log. ZooKeeper serves such a tree. */
+    MISSING_TRANSACTIONS("Transactions are missing", "Transactions are missing");
+
+    /** Part of a warning or a blocker in the doctor's report. */
+    final String finding;
+
+    /** Part of the line that a server logs when it refuses. */
+    final String logLine;
+
+    Refusal(String finding, String logLine) {
+        this.finding = finding;
+        this.logLine = logLine;
+    }
+}
