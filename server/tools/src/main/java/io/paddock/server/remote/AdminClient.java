@@ -12,11 +12,11 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +33,15 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         boolean accept(Map<String, Object> fields) throws IOException;
     }
 
+    /** Every route has failed or has refused the caller, so the command has not run. */
+    public static final class NoRoute extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NoRoute(String message) {
+            super(message);
+        }
+    }
+
     public static final String DEFAULT_PATH = "/commands";
 
     /** The longest silence, and the longest time for a whole response that is not streamed. A drain takes up to 15 s, and may wait for others. */
@@ -40,6 +49,10 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
 
     private static final int RESPONSE_BYTES_MAX = 16 << 20;
     private static final int RECORD_BYTES_MAX = 64 << 20;
+
+    /** The AdminServer's refusal if the server requires only schemes without a password. */
+    private static final Pattern NO_PASSWORD_HELPS =
+            Pattern.compile("requires authentication with (sasl|x509)( or (sasl|x509))? \\(");
 
     /** For an AdminServer that the user has named. The commands are below the URL, which has no slash at the end. */
     public AdminClient(URI url, ClientSettings settings) {
@@ -107,7 +120,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
                                 entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
                         .collect(Collectors.joining("&"));
         AdminRequest request = new AdminRequest(post, command + (query.isEmpty() ? "" : "?" + query));
-        Set<String> problems = new LinkedHashSet<>();
+        List<String> problems = new ArrayList<>();
         for (AdminRoute route : routes) {
             try {
                 if (target != null && route instanceof HttpRoute http && http.exposesPassword()) {
@@ -121,9 +134,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
                 problems.add(e.getMessage());
             }
         }
-        throw new IOException(problems.stream()
-                .reduce((first, next) -> first + (first.endsWith(".") ? " " : ". ") + next)
-                .orElseThrow());
+        throw new NoRoute(problems.size() == 1 ? problems.get(0) : Messages.join(problems));
     }
 
     /** A tunnel may forward only the client port. The announced admin port then leads to some other program on this machine. */
@@ -147,7 +158,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         throw switch (status) {
             case 401, 403 ->
                 new AdminRoute.Unusable(
-                        Objects.toString(error, "HTTP status " + status) + ". " + response.advice(), null);
+                        withAdvice(Objects.toString(error, "HTTP status " + status), response.advice()), null);
             case 404 ->
                 new AdminRoute.Unusable(
                         unknown + ". Check the URL. The server may run ZooKeeper or an earlier release.", null);
@@ -155,6 +166,15 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
             case 421, 503 -> new AdminRoute.Unusable(Objects.toString(error, unknown), null);
             default -> new IOException(Objects.toString(error, unknown));
         };
+    }
+
+    private static String withAdvice(String refusal, String routesAdvice) {
+        if (!NO_PASSWORD_HELPS.matcher(refusal).find()) {
+            return refusal + ". " + routesAdvice;
+        }
+        return refusal.contains("sasl")
+                ? refusal + ". For SASL, use the client port, and name a super user's JAAS file in CLIENT_JVMFLAGS."
+                : refusal + ". Pass the zookeeper.ssl.* stores with --client-configuration.";
     }
 
     /** Closes the body. Returns no fields if it is not JSON. */

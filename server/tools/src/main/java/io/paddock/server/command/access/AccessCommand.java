@@ -13,6 +13,7 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.policy.Action;
 import io.paddock.server.policy.Observations.Row;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -73,7 +74,7 @@ public final class AccessCommand implements Subcommand {
         Applications applications = new Applications(apps, ignored);
         ask(servers.members(terminal));
         if (responses.isEmpty()) {
-            warnings.forEach(terminal::note);
+            Messages.withoutRepeats(warnings).forEach(terminal::note);
             throw new IOException("No server has reported on an access policy. See docs/security/secure-ensemble.md.");
         }
         all(response -> response.list("warnings", String.class))
@@ -100,7 +101,7 @@ public final class AccessCommand implements Subcommand {
         // A successful draft stays a valid policy if standard error ends up in the same file, as with "ssh -t".
         String prefix = draft ? "# " : "";
         notes.forEach(note -> terminal.note(prefix + "Note: " + note));
-        warnings.forEach(terminal::warn);
+        Messages.withoutRepeats(warnings).forEach(terminal::warn);
         advice.forEach(warning -> terminal.note(prefix + "Warning: " + warning));
         // Clients may restore watches before they authenticate. A watch that stays without a grant has another action.
         boolean refuses = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));

@@ -2,6 +2,7 @@ package io.paddock.server.command.history;
 
 import io.paddock.server.admin.history.HistoryClients;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.remote.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -88,7 +89,7 @@ final class SearchSummary {
                     + " A running server of the ensemble may know.");
         }
         if (hasUnknownClient) {
-            journalFailures.forEach(terminal::note);
+            Messages.withoutRepeats(journalFailures).forEach(terminal::note);
         }
         for (Object each : gaps) {
             Map<?, ?> gap = (Map<?, ?>) each;

@@ -5,6 +5,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.admin.http.JsonText;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.remote.AdminClient;
+import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,8 @@ record ServerSource(AdminClient admin) implements Source {
                 page.putAll(withoutError(fields));
                 return false;
             });
+        } catch (AdminClient.NoRoute e) {
+            throw outOfReach(e);
         } catch (IOException e) {
             // Release 1.0.0 has no other sign for this.
             if (StatusParser.lacksParameter(e.getMessage(), "routine")) {
@@ -41,10 +44,23 @@ record ServerSource(AdminClient admin) implements Source {
 
     @Override
     public void export(Path path, long beforeZxid, OutputStream out) throws IOException {
-        admin.stream("history_export", Map.of("path", path.toString(), "before", Zxid.toHex(beforeZxid)), line -> {
-            out.write((JsonText.compact(withoutError(line)) + "\n").getBytes(StandardCharsets.UTF_8));
-            return true;
-        });
+        try {
+            admin.stream("history_export", Map.of("path", path.toString(), "before", Zxid.toHex(beforeZxid)), line -> {
+                out.write((JsonText.compact(withoutError(line)) + "\n").getBytes(StandardCharsets.UTF_8));
+                return true;
+            });
+        } catch (AdminClient.NoRoute e) {
+            throw outOfReach(e);
+        }
+    }
+
+    /** Adds the way that needs neither a running server nor credentials. */
+    static IOException outOfReach(IOException cause) {
+        return new IOException(
+                Messages.join(List.of(
+                        String.valueOf(cause.getMessage()),
+                        "Or read the server's files on its host, with --dir DATADIR.")),
+                cause);
     }
 
     /** Only a server that lacks the command reports an error with status 200. */

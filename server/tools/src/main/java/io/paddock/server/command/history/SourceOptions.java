@@ -4,6 +4,7 @@ import io.paddock.server.backup.BackupFiles;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.history.HistorySource;
 import io.paddock.server.storage.log.LogFile;
@@ -29,7 +30,12 @@ final class SourceOptions {
         if (directory == null && logDirectory != null) {
             throw new UsageError("--log-dir needs --dir with the dataDir.");
         } else if (directory == null) {
-            return new ServerSource(servers.admin(terminal));
+            MemberSearch search = servers.search(terminal);
+            try {
+                return new ServerSource(search.findAdmin());
+            } catch (IOException e) {
+                throw ServerSource.outOfReach(e);
+            }
         }
         Path snapshots = filesIn(directory);
         List<BackupFiles> backups = BackupFiles.newestFirst(directory);

@@ -4,6 +4,7 @@ import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Table;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class BusyPaths {
             }
         }
         if (problems.size() == members.list().size()) {
-            problems.forEach(terminal::note);
+            Messages.withoutRepeats(problems).forEach(terminal::note);
             throw new IOException("No server has listed its paths.");
         }
         rows.sort(Comparator.comparingDouble(row -> -number(row, "ms_per_second")));
@@ -55,7 +56,7 @@ final class BusyPaths {
                         row.get("path") + (Boolean.TRUE.equals(row.get("with_descendants")) ? " and below" : ""));
             }
             table.print(terminal);
-            problems.forEach(terminal::warn);
+            Messages.withoutRepeats(problems).forEach(terminal::warn);
         }
         return problems.isEmpty() ? Exit.OK : Exit.WARNING;
     }

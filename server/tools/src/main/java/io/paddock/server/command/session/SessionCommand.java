@@ -8,6 +8,7 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.journal.story.ServerReport;
 import io.paddock.server.journal.story.Story;
+import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
@@ -42,7 +43,10 @@ public final class SessionCommand implements Subcommand {
         List<ServerReport> missing =
                 reports.stream().filter(report -> report.excerpt() == null).toList();
         if (missing.size() == reports.size()) {
-            missing.forEach(report -> terminal.note(report.name() + ": " + report.problem() + "."));
+            List<String> problems = missing.stream()
+                    .map(report -> report.name() + ": " + report.problem() + ".")
+                    .toList();
+            Messages.withoutRepeats(problems).forEach(terminal::note);
             throw new IOException("No server has sent its session journal.");
         }
         Story story = Story.of(session, reports);

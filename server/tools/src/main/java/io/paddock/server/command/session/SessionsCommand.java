@@ -12,6 +12,7 @@ import io.paddock.server.journal.ClientLoad;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Members;
+import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -85,7 +86,7 @@ public final class SessionsCommand implements Subcommand {
                 .map(response -> response.server + ": " + response.problem)
                 .toList();
         if (responses.stream().allMatch(response -> response.source == Source.NONE)) {
-            problems.forEach(terminal::note);
+            Messages.withoutRepeats(problems).forEach(terminal::note);
             throw new IOException("No server has listed its clients.");
         }
         List<Row> rows = responses.stream()
@@ -98,7 +99,7 @@ public final class SessionsCommand implements Subcommand {
             printJson(terminal, rows, total, problems);
         } else {
             printTable(terminal, rows, total);
-            problems.forEach(terminal::warn);
+            Messages.withoutRepeats(problems).forEach(terminal::warn);
         }
         return problems.isEmpty() ? Exit.OK : Exit.WARNING;
     }

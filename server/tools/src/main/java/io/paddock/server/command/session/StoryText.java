@@ -7,6 +7,7 @@ import io.paddock.server.journal.Ephemerals;
 import io.paddock.server.journal.SessionId;
 import io.paddock.server.journal.story.Story;
 import io.paddock.server.journal.story.Verdict;
+import io.paddock.server.remote.Messages;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -38,7 +39,7 @@ record StoryText(Terminal terminal, ZoneId zone) {
         }
         if (!story.notes().isEmpty()) {
             terminal.println();
-            story.notes().forEach(note -> printWrapped("Note: ", note));
+            Messages.withoutRepeats(story.notes()).forEach(note -> printWrapped("Note: ", note));
         }
     }
 

@@ -165,6 +165,25 @@ class ClientPortCommandsTest {
     }
 
     @Test
+    void withRequiredSaslNoCommandRepeatsASentence() throws Exception {
+        startWithAdminServer(
+                "sessionRequireClientSASLAuth=true",
+                "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
+        for (String credentials : List.of("", "digest super:wrong", SUPER)) {
+            for (String command :
+                    List.of("history /a", "sessions", "sessions --paths", "session 0x1", "access", "drain")) {
+                String output = paddock(credentials, command.split(" ", -1));
+                assertThat(output).startsWith("1 ").contains("JAAS file").doesNotContain("ZOO_AUTH");
+                assertThat(output.split("[.:]\\s+", -1)).as(output).doesNotHaveDuplicates();
+            }
+            assertThat(paddock(credentials, "history", "/a")).containsOnlyOnce("--dir");
+        }
+
+        servers.forEach(EmbeddedServer::close);
+        assertThat(paddock("", "history", "/a")).startsWith("1 ").contains("Cannot connect", "--dir");
+    }
+
+    @Test
     void statusDoesNotBlameTlsForAFullConnectionLimit() throws Exception {
         start(tls(), "maxClientCnxns=1");
         try (RawClient holder = RawClient.session(port)) {

@@ -1,0 +1,44 @@
+package io.paddock.server.remote;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Combines the failures of several routes or servers, so that the user reads each sentence once. */
+public final class Messages {
+
+    private static final String SENTENCE_END = ". ";
+    private static final String SUBJECT_END = ": ";
+
+    private Messages() {}
+
+    /** Returns one paragraph. A repeated sentence is usually advice, so it stays in its last place, after all reasons. */
+    public static String join(List<String> messages) {
+        List<String> sentences = new ArrayList<>();
+        for (String message : messages) {
+            for (String sentence : message.replaceFirst("\\.$", "").split("\\. ", -1)) {
+                sentences.remove(sentence);
+                sentences.add(sentence);
+            }
+        }
+        return String.join(SENTENCE_END, sentences) + ".";
+    }
+
+    /**
+     * Takes lines such as {@code server 2: PROBLEM}. Puts those with the same problem together, and spells the problem out only in the first. A
+     * problem of one sentence stays, because a reference to it is hardly shorter.
+     */
+    public static List<String> withoutRepeats(Collection<String> lines) {
+        Map<String, List<String>> byProblem = new LinkedHashMap<>();
+        for (String line : lines) {
+            int subjectEnd = line.indexOf(SUBJECT_END);
+            String problem = subjectEnd < 0 ? line : line.substring(subjectEnd);
+            List<String> group = byProblem.computeIfAbsent(problem, first -> new ArrayList<>());
+            boolean refers = subjectEnd >= 0 && !group.isEmpty() && problem.contains(SENTENCE_END);
+            group.add(refers ? line.substring(0, subjectEnd) + ": The same problem." : line);
+        }
+        return byProblem.values().stream().flatMap(List::stream).toList();
+    }
+}
