@@ -96,11 +96,11 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
-    <!-- Scripts read the version from this name. -->
+    <!-- Users list this name on class paths, so it does not follow the version that the server reports. -->
     <file>
       <source>${project.basedir}/tools/${module.target}/paddock-tools-${project.version}-names.jar</source>
       <outputDirectory>lib</outputDirectory>
-      <destName>zookeeper-${zookeeper.version}.jar</destName>
+      <destName>zookeeper-3.9.5.jar</destName>
       <fileMode>0644</fileMode>
     </file>
   </files>

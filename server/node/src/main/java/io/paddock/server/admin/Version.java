@@ -18,7 +18,7 @@ public final class Version {
 
     private Version() {}
 
-    /** {@code 3.9.5}: the release that this server behaves like. */
+    /** {@code 3.9.7}: the release that this server behaves like. */
     public static String release() {
         return BUILD.getProperty("release");
     }
@@ -39,7 +39,7 @@ public final class Version {
         return COMMIT.matcher(commit).matches() ? commit : "unknown"; // An IDE leaves the placeholder in the file.
     }
 
-    /** {@code Paddock 1.0.0+3fa2c81d, compatible with ZooKeeper 3.9.5}. */
+    /** {@code Paddock 1.0.0+3fa2c81d, compatible with ZooKeeper 3.9.7}. */
     public static String summary() {
         return "Paddock " + PADDOCK + ", compatible with ZooKeeper " + release();
     }
@@ -54,7 +54,7 @@ public final class Version {
         return BUILD.getProperty("revision");
     }
 
-    /** {@code 3.9.5-<40 hex digits>, built on <date> UTC}. */
+    /** {@code 3.9.7-<40 hex digits>, built on <date> UTC}. */
     public static String full() {
         return release() + "-" + revision() + ", built on " + BUILD.getProperty("built");
     }

@@ -51,7 +51,7 @@ class FourLetterWordsTest {
             counters.record(Metric.LATENCY, ms);
         }
         assertThat(words.answer(Word.SRVR, 0))
-                .matches("Zookeeper version: 3\\.9\\.5-[0-9a-f]{40}, built on "
+                .matches("Zookeeper version: 3\\.9\\.7-[0-9a-f]{40}, built on "
                         + "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC\n(.|\n)*")
                 .endsWith("""
                     Latency min/avg/max: 0/2.3333/7
@@ -236,7 +236,7 @@ class FourLetterWordsTest {
     @Test
     void enviHasItsKeysInOrder() {
         String text = words.answer(Word.ENVI, 0);
-        assertThat(text).startsWith("Environment:\nzookeeper.version=3.9.5-");
+        assertThat(text).startsWith("Environment:\nzookeeper.version=3.9.7-");
         assertThat(text.lines().skip(1).map(line -> line.substring(0, line.indexOf('='))))
                 .containsExactly(("zookeeper.version host.name java.version java.vendor java.home java.class.path"
                                 + " java.library.path java.io.tmpdir java.compiler os.name os.arch os.version user.name"
@@ -251,7 +251,7 @@ class FourLetterWordsTest {
         counters.record(Metric.FSYNCTIME, 1);
         counters.record(Metric.FSYNCTIME, 2);
         List<String> lines = words.answer(Word.MNTR, 0).lines().toList();
-        assertThat(lines.get(0)).startsWith("zk_version\t3.9.5-");
+        assertThat(lines.get(0)).startsWith("zk_version\t3.9.7-");
         assertThat(lines.get(1)).isEqualTo("zk_server_state\tstandalone");
         assertThat(lines)
                 .contains("zk_znode_count\t5", "zk_avg_fsynctime\t1.5", "zk_cnt_fsynctime\t2", "zk_avg_latency\t0.0");

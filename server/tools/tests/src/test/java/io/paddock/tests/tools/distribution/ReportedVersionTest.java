@@ -36,11 +36,11 @@ class ReportedVersionTest extends WithOneServer {
         String commit = file.get(1).substring("commit=".length());
         String release =
                 commit.equals("unknown") ? version : version + "+" + commit.substring(0, 8) + commit.substring(40);
-        String summary = "Paddock " + release + ", compatible with ZooKeeper 3.9.5";
+        String summary = "Paddock " + release + ", compatible with ZooKeeper 3.9.7";
 
         Outcome script = paddock.zkServer("version");
         assertThat(script.err()).endsWith("\nPaddock " + release + "\n");
-        assertThat(script.out()).startsWith("Apache ZooKeeper, version 3.9.5 ").hasLineCount(1);
+        assertThat(script.out()).startsWith("Apache ZooKeeper, version 3.9.7 ").hasLineCount(1);
         assertThat(paddock.run(Map.of(), paddock.script("paddock"), "--version").out())
                 .isEqualTo(summary + "\n");
 
@@ -53,7 +53,7 @@ class ReportedVersionTest extends WithOneServer {
                         .get(0))
                 .endsWith(" - " + summary);
         assertThat(FourLetterWord.ask(server.port(), "mntr"))
-                .startsWith("zk_version\t3.9.5-")
+                .startsWith("zk_version\t3.9.7-")
                 .contains("\nzk_paddock_version\t" + release + "\n");
         assertThat(FourLetterWord.ask(server.port(), "peer")).contains("\nRelease: " + release + "\n");
         try (InputStream page = URI.create("http://127.0.0.1:" + metricsPort + "/metrics")

@@ -123,10 +123,9 @@ class OwnScriptsTest extends WithOneServer {
     }
 
     @Test
-    void theReleaseStandsInTheNameOfAJarThatIsAClassPathOfItsOwn() throws IOException {
-        String release = paddock.zkServer("version").out().replaceFirst("(?s).*version (\\S+).*", "$1");
+    void theJarThatUsersListKeepsItsNameAndIsAClassPathOfItsOwn() throws IOException {
         Path lib = paddock.home().resolve("lib");
-        Path named = lib.resolve("zookeeper-" + release + ".jar");
+        Path named = lib.resolve("zookeeper-3.9.5.jar");
         try (JarFile jar = new JarFile(named.toFile())) {
             String[] others =
                     jar.getManifest().getMainAttributes().getValue("Class-Path").split(" ");

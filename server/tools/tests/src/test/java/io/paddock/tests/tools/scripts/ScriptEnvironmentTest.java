@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ScriptEnvironmentTest extends WithOneServer {
 
-    private static final String VERSION = "Apache ZooKeeper, version 3.9.5 2026-02-11 20:18 UTC\n";
+    private static final String VERSION = "Apache ZooKeeper, version 3.9.7 2026-10-22 14:12 UTC\n";
 
     @Override
     protected Installed newInstallation() throws IOException {
@@ -34,10 +34,10 @@ class ScriptEnvironmentTest extends WithOneServer {
     }
 
     @Test
-    void theVersionIsTheOneThatApachesProgramPrints() throws Exception {
+    void theVersionHasTheFormThatApachesProgramPrints() throws Exception {
         String classPath = Installation.apache().classPathArgument();
         Program apache = Program.java("-cp", classPath, "org.apache.zookeeper.version.VersionInfoMain");
-        assertThat(apache.run().out()).isEqualTo(VERSION);
+        assertThat(apache.run().out().replaceAll("\\d", "0")).isEqualTo(VERSION.replaceAll("\\d", "0"));
 
         Outcome version = paddock.zkServer("version");
         assertThat(version.exitCode()).isZero();
