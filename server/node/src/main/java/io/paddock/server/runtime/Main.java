@@ -13,6 +13,7 @@ import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.policy.InvalidPolicy;
 import io.paddock.server.runtime.logging.JsonLog;
+import io.paddock.server.runtime.logging.LogFallback;
 import io.paddock.server.runtime.logging.LogFormat;
 import io.paddock.server.runtime.logging.LogQueues;
 import io.paddock.server.runtime.monitoring.ContainerMemory;
@@ -54,6 +55,7 @@ public final class Main {
                 : null;
         if (isLogback()) {
             ZooKeeperLoggers.install(LoggerFactory.getILoggerFactory());
+            LogFallback.install(LoggerFactory.getILoggerFactory(), JSON_LOG, LOG_QUEUES);
         }
     }
 

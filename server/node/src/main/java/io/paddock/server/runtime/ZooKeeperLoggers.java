@@ -13,7 +13,7 @@ import org.slf4j.ILoggerFactory;
  *
  * <p>Only the server process installs this. An application that embeds a server owns its logging.
  */
-final class ZooKeeperLoggers {
+public final class ZooKeeperLoggers {
 
     private static final String ZOOKEEPER = "org.apache.zookeeper";
     private static final String SERVER = "io.paddock.server";
@@ -39,7 +39,7 @@ final class ZooKeeperLoggers {
     private ZooKeeperLoggers() {}
 
     /** Applies the aliases now and after each reload of the configuration. {@code loggers} must be Logback's. */
-    static void install(ILoggerFactory loggers) {
+    public static void install(ILoggerFactory loggers) {
         LoggerContext context = (LoggerContext) loggers;
         Reloads.applyAlways(context, () -> apply(context));
     }

@@ -40,7 +40,7 @@ public final class LogQueues {
         }
     }
 
-    private void wrapAppenders() {
+    void wrapAppenders() {
         IdentityHashMap<Appender<ILoggingEvent>, QueuedAppender> byTarget = new IdentityHashMap<>();
         for (Logger logger : context.getLoggerList()) {
             List<Appender<ILoggingEvent>> attached = new ArrayList<>();

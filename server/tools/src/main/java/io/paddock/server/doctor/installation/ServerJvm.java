@@ -162,6 +162,18 @@ final class ServerJvm {
         return properties;
     }
 
+    /** Returns the variables and, on top of them, the system properties with those that {@code zkServer.sh} sets for the log. */
+    Map<String, String> logProperties() {
+        Map<String, String> all = new HashMap<>(variables);
+        if (logDirectory() != null) {
+            all.put("zookeeper.log.dir", logDirectory().toString());
+        }
+        String name = "zookeeper-" + variable("USER") + "-server-" + variable("HOSTNAME") + ".log";
+        all.put("zookeeper.log.file", variable("ZOO_LOG_FILE", name));
+        properties().forEach((key, value) -> all.put((String) key, (String) value));
+        return all;
+    }
+
     /** Returns the heap limit, or 0 if no flag is valid. The last flag wins. */
     long heapBytes() {
         return heapBytes(flags);

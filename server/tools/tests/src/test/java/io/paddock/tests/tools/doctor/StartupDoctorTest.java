@@ -204,6 +204,70 @@ class StartupDoctorTest {
         assertThat(directory.resolve("a.log")).doesNotExist();
     }
 
+    /** ZooKeeper's Logback writes both logs with each of these files, with Janino for the conditions. A word in capitals is a file appender. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            A <if condition='isDefined("x")'><then>root(A)</then><else>root(A)</else></if>       | blocker logging .*condition attribute.*<if> at line 1
+            A <root><if condition='true'><then><appender-ref ref="A"/></then></if></root>        | blocker logging .*condition attribute
+            <include resource="more.xml"/>                                                       | blocker logging .*more.xml: .*condition attribute
+            A root(A) <if condition='true'><then>B audit(B)</then></if>                          | blocker logging .*condition attribute
+            A root(A) audit(B)                                                                   | blocker logging .*appender B, and the audit log would have none
+            A A2 root(A2)                                                                        | blocker logging .*appender A2, and the server's log .*'file' has the same value
+            A A2 root(A)                                                                         |
+            A <logger name="org.apache.zookeeper.server.NIOServerCnxn"><appender-ref ref="A"/></logger> | warning logging .*server's log has no appender
+            A <logger name="org.apache.zookeeper"><appender-ref ref="A"/></logger>               |
+            A <property resource="log.properties"/> root(${chosen})                              |
+            A <property name="chosen" value="A" scope="system"/> root(${chosen})                 |
+            """)
+    void whatLogbackWouldSkipIsReported(String elements, String finding) throws Exception {
+        write("more.xml", "<included><if condition='true'><then>" + expand("A root(A)") + "</then></if></included>");
+        write("log.properties", "chosen=A");
+        write("logback.xml", "<configuration>" + expand(elements) + "</configuration>");
+        List<String> before = files();
+        assertFinds(atMost(finding));
+        assertThat(files()).isEqualTo(before);
+        assertThat(System.getProperty("chosen")).isNull();
+    }
+
+    @Test
+    void aConditionElementIsEvaluatedWithTheServersProperties() throws Exception {
+        write("logback.xml", "<configuration>" + expand("""
+                <condition class="ch.qos.logback.core.boolex.PropertyEqualityCondition"><key>to</key><value>file</value></condition>
+                <if><then>A root(A)</then></if>""") + "</configuration>");
+        assertFinds("warning logging .*server's log has no appender");
+        write("java.env", "JVMFLAGS=-Dto=file");
+        assertFinds();
+    }
+
+    @Test
+    void theFileThatLogbackWouldChooseIsChecked() throws Exception {
+        write("logback.xml", "<configuration>" + expand("A root(A)") + "</configuration>");
+        write("other.xml", "<configuration>" + expand("root(A)") + "</configuration>");
+        write("java.env", "JVMFLAGS=-Dlogback.configurationFile=other.xml");
+        assertFinds("blocker logging .*other.xml: .*appender A");
+        Files.move(directory.resolve("other.xml"), directory.resolve("logback-test.xml"));
+        assertFinds("blocker logging .*logback-test.xml: .*appender A");
+    }
+
+    @Test
+    void aLogFileThatCannotBeOpenedIsReported() throws Exception {
+        write("logback.xml", "<configuration>" + expand("A root(A)").replace("@/", "@/zoo.cfg/") + "</configuration>");
+        assertFinds("warning logging .*cannot write .*zoo.cfg.A.log");
+    }
+
+    /** A and A2 write the same file. */
+    private static String expand(String elements) {
+        return elements.replaceAll(
+                        "(?<=^|[ >])([AB])(2?) ",
+                        "<appender name='$1$2' class='ch.qos.logback.core.FileAppender'><file>@/$1.log</file>"
+                                + "<encoder><pattern>%m%n</pattern></encoder></appender> ")
+                .replaceAll("root\\((.*?)\\)", "<root level='INFO'><appender-ref ref='$1'/></root>")
+                .replaceAll(
+                        "audit\\((.*?)\\)",
+                        "<logger name='org.apache.zookeeper.audit.Slf4jAuditLogger' additivity='false'>"
+                                + "<appender-ref ref='$1'/></logger>");
+    }
+
     @Test
     void logsLeftInDataDirAreABlockerBeforeDataLogDirExists() throws Exception {
         write("data/version-2/log.1", "");

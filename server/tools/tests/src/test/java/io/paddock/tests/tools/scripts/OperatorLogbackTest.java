@@ -44,6 +44,24 @@ class OperatorLogbackTest extends WithOneServer {
     }
 
     @Test
+    void aConditionLeavesTheServerItsLogAndItsAuditLog() throws IOException {
+        Path conf = server.file().getParent();
+        Files.writeString(
+                conf.resolve("logback.xml"),
+                LOGBACK.replaceAll("<root.*", "<if condition='true'><then>$0</then></if>"));
+        Files.writeString(
+                server.file(), Files.readString(server.file()) + "admin.enableServer=false\naudit.enable=true\n");
+        assertThat(paddock.zkServer("--config", conf.toString(), "start").exitCode())
+                .isZero();
+        assertThat(paddock.zkServer("--config", conf.toString(), "stop").exitCode())
+                .isZero();
+        assertThat(Files.readString(paddock.outFile(paddock.home().resolve("logs"))))
+                .contains("leaves the server's log without a working appender", "binding to port")
+                .contains("operation=serverStart")
+                .doesNotContain(" - DEBUG ");
+    }
+
+    @Test
     void aConfigurationDirectoryWithoutLogbackXmlGetsTheDefault() throws IOException {
         Outcome command = paddock.zkServer("--config", server.file().getParent().toString(), "print-cmd");
         assertThat(command.out().replace("\\ ", " "))
