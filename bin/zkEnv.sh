@@ -350,27 +350,63 @@ find_tool_heap() {
   ((3 * memory_free <= memory_total || memory_free < 256 * 1024)) || tool_heap=-Xmx$((memory_free * 3 / 4 / 1024))m
 }
 
-# remove_jmx VARIABLE...: removes the flags of JMX, and of the agents that export it, because the server holds their ports.
-remove_jmx() {
-  local name start='(-Dcom[.]sun[.]management[.]|-javaagent:[^[:space:]=]*(jmx|jolokia))'
-  local flag="[[:space:]]($start([^[:space:]\"']|\"[^\"]*\"|'[^']*')*|\"${start}[^\"]*\"|'${start}[^']*')"
-  for name; do
-    while [[ " ${!name}" =~ ^(.*)$flag(.*)$ ]]; do
-      printf -v "$name" '%s ' "${BASH_REMATCH[1]}${BASH_REMATCH[${#BASH_REMATCH[@]} - 1]}"
+# is_server_flag KIND FLAG: true if a program of that kind must not get this flag of the server. Each kind also loses the flags
+# of the kinds above it.
+#   tool    JMX and the agents that export it, because the server holds their ports.
+#   client  The initial heap, which may exceed the client's maximum or the free memory. A debugger's port. A JVM log that the
+#           client cannot create: Java would fail, or rotate the server's log.
+#   probe   All other tuning, agents and files of options. Properties and modules stay, because TLS may need them.
+is_server_flag() {
+  local flag=${2//[\"\']/} path
+  case ${flag%%=*} in -Dcom.sun.management.* | -javaagent:*jmx* | -javaagent:*jolokia*) return 0 ;; esac
+  [ "$1" != tool ] || return 1
+  case $flag in
+    -Xm[sn]* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:SoftMaxHeapSize=* | -XX:InitialRAM* | -XX:*NewSize=* | -XX:OldSize=*) ;;
+    -XX:+AlwaysPreTouch | -XX:+UseLargePages | -XX:+UseHugeTLBFS | -XX:+AggressiveHeap | -agentlib:jdwp* | -Xrunjdwp*) ;;
+    -Xloggc:* | -Xlog:*:*)
+      path=${flag#-Xloggc:} path=${path#-Xlog:*:} path=${path#file=} path=${path%%:*}
+      [[ $path == */* ]] || path=./$path
+      if [[ $path =~ ^[.]/(stdout|stderr)?$ ]]; then [ "$1" = probe ]; else [[ -e $path || ! -w ${path%/*}/ ]]; fi
+      ;;
+    -Xbootclasspath*) false ;;
+    -X* | -agent* | -javaagent:* | -verbose* | @*) [ "$1" = probe ] ;;
+    *) false ;;
+  esac
+}
+
+# remove_server_flags KIND VARIABLE...: Java honors quotes in its own variables. The scripts split the others at white space.
+remove_server_flags() {
+  local LC_ALL=C name word rest kept match
+  for name in "${@:2}"; do
+    word='[^[:space:]]'
+    [[ $name != *_OPTIONS ]] || word="[^[:space:]\"']|\"[^\"]*\"|'[^']*'"
+    word="^[[:space:]]*(($word)+)" rest=${!name} kept=''
+    while [[ $rest =~ $word ]]; do
+      match=${BASH_REMATCH[0]} rest=${rest:${#BASH_REMATCH[0]}}
+      is_server_flag "$1" "${BASH_REMATCH[1]}" || kept+=$match
     done
+    [ "$kept$rest" = "${!name}" ] || printf -v "$name" '%s ' "$kept$rest"
   done
 }
 
+# flags_matching PATTERN FLAGS
+flags_matching() (
+  set -f
+  for flag in $2; do [[ ! $flag =~ $1 ]] || printf '%s ' "$flag"; done
+)
+
 # run_java CLIENT_FLAGS SERVER_FLAGS CLASS ARGUMENT...: becomes any program but the server. The flags override java_options.
-java_options=() java_collector=-XX:+UseSerialGC
+# See is_server_flag for java_kind.
+java_options=() java_collector=-XX:+UseSerialGC java_kind=client
 run_java() {
   local own=$1 shared=$2 stream terminals='' server="$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS"
   use_jars
-  # A client may have a JMX port of its own.
-  [[ $own =~ jmxremote[.]port=[0-9]+ && "$server jmxremote.port=$JMXPORT " != *"${BASH_REMATCH[0]}"[!0-9]* ]] || remove_jmx own
-  remove_jmx shared JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-  # Java does not start if it cannot write a log that the flags ask for, or with two collectors. A file of options may name one.
+  # Java does not start if it cannot write a log that the flags ask for.
   [[ "$own $shared" != *"$ZOO_LOG_DIR"* ]] || mkdir -p "$ZOO_LOG_DIR" 2>/dev/null
+  # A client may have a JMX port of its own.
+  [[ $own =~ jmxremote[.]port=[0-9]+ && "$server jmxremote.port=$JMXPORT " != *"${BASH_REMATCH[0]}"[!0-9]* ]] || remove_server_flags tool own
+  remove_server_flags "$java_kind" shared JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  # Nor does it start with two collectors. A file of options may name one.
   case " $own $shared $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *-XX:+Use*GC* | *AggressiveHeap* | *" @"* | *OptionsFile=* | *-XX:Flags=*) java_collector= ;;
   esac
@@ -387,7 +423,30 @@ run_java() {
 
 # run_client CLASS ARGUMENT...: becomes a short program that connects to a server.
 run_client() {
-  run_java "-XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS" "$JVMFLAGS" "$@"
+  local defaults=()
+  # Later flags undo an initial heap in a file of options. A size of 0 lets Java choose.
+  ! names_options_file "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $JVMFLAGS" || defaults=(-Xms0 -XX:-AlwaysPreTouch)
+  run_java "-XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS" "$JVMFLAGS" "${defaults[@]}" "$@"
+}
+
+# run_probe FLAGS CLASS ARGUMENT...: becomes a short program that must work whatever flags the server has. OptionsFilesMain sets
+# the properties of the server's files of options, because a password must not move from there to a command line.
+run_probe() {
+  local own=$1 java_kind=probe
+  shift
+  if names_options_file "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $JVMFLAGS $_JAVA_OPTIONS"; then
+    PADDOCK_JAVA_OPTIONS="$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $(flags_matching '^(@|-XX:VMOptionsFile=)' "$JVMFLAGS") $_JAVA_OPTIONS"
+    export PADDOCK_JAVA_OPTIONS
+    set -- io.paddock.server.command.local.OptionsFilesMain "$@"
+  fi
+  remove_server_flags client own # An initial heap may have relied on the -Xmx in JVMFLAGS.
+  run_java "-XX:TieredStopAtLevel=1 $own" "$JVMFLAGS" "$@"
+}
+
+# names_options_file FLAGS
+names_options_file() {
+  local file="[[:space:]][\"']?(@|-XX:VMOptionsFile=)"
+  [[ " $1" =~ $file ]]
 }
 
 # yield_memory: if memory runs out beside a server, Linux ends this process and not the server.
@@ -397,6 +456,7 @@ yield_memory() {
 
 # run_tool CLASS ARGUMENT...: becomes a program that reads files. As with ZooKeeper it gets no flags but JVMFLAGS.
 run_tool() {
+  local java_kind=tool
   find_tool_heap "$JVMFLAGS"
   yield_memory
   run_java "-Dzookeeper.console.threshold=ERROR ${tool_heap:+$tool_heap -Xmn32m}" "$JVMFLAGS" "$@"

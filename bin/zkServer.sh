@@ -428,6 +428,10 @@ server_script() {
   [ "$java_succeeded" = true ]
 }
 
+run_status_probe() {
+  run_probe "$CLIENT_JVMFLAGS" "$@"
+}
+
 stop() {
   printf 'Stopping zookeeper ... '
   server_script run_helper stop FAILED || exit 1
@@ -492,9 +496,9 @@ case $action in
     start
     ;;
   status)
-    server_script run_client status "Error contacting service. It is probably not running."
+    server_script run_status_probe status "Error contacting service. It is probably not running."
     ;;
   version)
-    run_java -XX:TieredStopAtLevel=1 "$JVMFLAGS" io.paddock.server.admin.Version
+    run_probe '' io.paddock.server.admin.Version
     ;;
 esac

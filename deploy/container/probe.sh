@@ -47,7 +47,7 @@ connect() {
 
 ask() {
   if $ssl; then
-    (run_client io.paddock.client.FourLetterWord "$address" "$port" "$1" true)
+    (run_probe "$CLIENT_JVMFLAGS" io.paddock.client.FourLetterWord "$address" "$port" "$1" true)
   else
     connect && printf %s "$1" >&3 && cat <&3
   fi

@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Splits text into JVM arguments, as the scripts and the JVM do. */
-final class JvmArguments {
+public final class JvmArguments {
 
     private static final String OPTIONS_FILE = "-XX:VMOptionsFile=";
     private static final Pattern WORD = Pattern.compile("\\S+");
@@ -24,11 +24,11 @@ final class JvmArguments {
     }
 
     /** The JVM honors quotes in its own variables. */
-    static List<String> splitQuoted(String text) {
+    public static List<String> splitQuoted(String text) {
         return splitQuoted(text, false);
     }
 
-    private static List<String> splitQuoted(String text, boolean hasComments) {
+    private static List<String> splitQuoted(String text, boolean isArgumentFile) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         char quote = 0;
@@ -39,11 +39,13 @@ final class JvmArguments {
                 inComment = c != '\n' && c != '\r';
             } else if (quote != 0 && c == quote) {
                 quote = 0;
+            } else if (quote != 0 && c == '\\' && isArgumentFile && i + 1 < text.length()) {
+                i = unescape(text, i + 1, word);
             } else if (quote != 0 && i < text.length()) {
                 word.append(c);
             } else if (c == '"' || c == '\'') {
                 quote = c;
-            } else if (c == '#' && hasComments) {
+            } else if (c == '#' && isArgumentFile) {
                 inComment = true;
                 word.setLength(0);
             } else if (!Character.isWhitespace(c)) {
@@ -56,8 +58,19 @@ final class JvmArguments {
         return words;
     }
 
+    /** Appends what follows a backslash in quotes, and returns the index of its last character. Before a line break, the backslash joins two lines. */
+    private static int unescape(String text, int at, StringBuilder word) {
+        char c = text.charAt(at);
+        if (c == '\n' || c == '\r') {
+            return text.length() - text.substring(at).stripLeading().length() - 1;
+        }
+        int control = "nrtf".indexOf(c);
+        word.append(control < 0 ? c : "\n\r\t\f".charAt(control));
+        return at;
+    }
+
     /** Replaces each {@code @FILE} and then each {@code -XX:VMOptionsFile=FILE} with the file's arguments. An unreadable file stays. Adds the files that it has read to the sources. */
-    static List<String> expandFiles(List<String> arguments, List<Path> sources) {
+    public static List<String> expandFiles(List<String> arguments, List<Path> sources) {
         return expand(expand(arguments, "@", sources), OPTIONS_FILE, sources);
     }
 

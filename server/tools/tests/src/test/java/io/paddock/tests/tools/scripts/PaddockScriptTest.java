@@ -112,6 +112,29 @@ class PaddockScriptTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"zkCli.sh", "zkServer.sh version", "zkCleanup.sh", "zkMember.sh drain", "paddock status"})
+    void noClientTakesTheInitialHeapTheDebuggerOrTheGcLogOfTheServer(String call) throws IOException {
+        Path log = Files.createFile(folder.resolve("gc.log"));
+        String flags = "-Xms8g -Xmn2g -XX:+AlwaysPreTouch -Xrunjdwp:address=1 -Xloggc:" + log + " -Xlog:gc*:file=" + log
+                + ":time -Da=b";
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", echoingJava(), "JVMFLAGS", flags, "JAVA_TOOL_OPTIONS", flags);
+        String[] words = call.split(" ", -1);
+        Outcome outcome =
+                paddock.run(environment, paddock.script(words[0]), Arrays.copyOfRange(words, 1, words.length));
+        assertThat(outcome.out() + outcome.err())
+                .contains(" -Da=b ")
+                .doesNotContain("-Xms8g", "-Xmn2g", "PreTouch", "jdwp", "gc.log");
+    }
+
+    @Test
+    void theShellRunsWithAnInitialHeapInAFileOfOptions() throws IOException {
+        Path options = Files.writeString(folder.resolve("options"), "-Xms2g\n");
+        Outcome help = paddock.run(Map.of("JVMFLAGS", "@" + options), paddock.script("zkCli.sh"), "--help");
+        assertThat(help.out()).as("%s", help).startsWith("Usage: ");
+    }
+
     @Test
     void theShellMayHaveAJmxPortOfItsOwn() throws IOException {
         String flag = "-Dcom.sun.management.jmxremote.port=719";

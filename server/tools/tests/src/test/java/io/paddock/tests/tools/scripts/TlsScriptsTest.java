@@ -90,6 +90,37 @@ class TlsScriptsTest {
         assertThat(status.out()).endsWith("Mode: standalone\n");
     }
 
+    /** Each variable has flags with which a probe's JVM does not start, and the stores come from a variable and from a file. */
+    @Test
+    void probesTakeTheServersStoresButNotItsHeapPortsOrLogs() throws IOException {
+        Installed.Configured secure = paddock.configured("secure");
+        Files.writeString(
+                secure.file(),
+                "dataDir=" + secure.data() + "\nsecureClientPortAddress=localhost\nsecureClientPort=" + port + "\n");
+        Path spaced = Files.copy(trusted, folder.resolve("trusted -Xms store.pem"));
+        Path options = Files.writeString(
+                folder.resolve("options"),
+                "-Xms2g -Dcom.sun.management.jmxremote.port=" + port + "\n\"-Dzookeeper.ssl.key\\\n  Store.location="
+                        + own + "\"\n");
+        Map<String, String> variables = Map.of(
+                "ZOO_CONF_DIR",
+                secure.file().getParent().toString(),
+                "TMPDIR",
+                folder.toString(),
+                "JVMFLAGS",
+                "-Xms2g -javaagent:missing.jar -Xlog:gc:file=" + folder + "/missing/gc.log @" + options,
+                "JAVA_TOOL_OPTIONS",
+                "-XX:InitialHeapSize=2g -Dzookeeper.ssl.trustStore.location='" + spaced + "'",
+                "JDK_JAVA_OPTIONS",
+                "--add-opens java.base/java.lang=ALL-UNNAMED \"-XX:+UseZGC\" -XX:+UseG1GC",
+                "_JAVA_OPTIONS",
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port);
+        Outcome status = paddock.zkServer(variables, "status", secure.file().toString());
+        assertThat(status.out()).as("%s", status).endsWith("Mode: standalone\n");
+        Outcome probe = paddock.run(variables, paddock.home().resolve("deploy/container/probe.sh"), "serving");
+        assertThat(probe.exitCode()).as("%s", probe).isZero();
+    }
+
     @Test
     void statusOfAMemberWithoutQuorumDoesNotBlameWorkingStores() throws IOException {
         Installed.Configured member = paddock.configured("member");

@@ -1,0 +1,32 @@
+package io.paddock.server.command.local;
+
+import io.paddock.server.doctor.installation.JvmArguments;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs a probe with the system properties of the server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The probe's JVM must not read those
+ * files, because their other flags may claim the server's heap or ports.
+ */
+public final class OptionsFilesMain {
+
+    private OptionsFilesMain() {}
+
+    /** Takes a main class and its arguments. {@code PADDOCK_JAVA_OPTIONS} holds the flags that name the files. */
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        List<String> flags = JvmArguments.splitQuoted(System.getenv().getOrDefault("PADDOCK_JAVA_OPTIONS", ""));
+        Map<String, String> properties = new HashMap<>();
+        for (String flag : JvmArguments.expandFiles(flags, new ArrayList<>())) {
+            if (flag.startsWith("-D")) {
+                String[] parts = flag.substring(2).split("=", 2);
+                properties.put(parts[0], parts.length == 2 ? parts[1] : "");
+            }
+        }
+        properties.forEach(System.getProperties()::putIfAbsent); // CLIENT_JVMFLAGS may name the client's own stores.
+        Object rest = Arrays.copyOfRange(arguments, 1, arguments.length);
+        Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, rest);
+    }
+}
