@@ -227,6 +227,26 @@ class RenderingTest(unittest.TestCase):
         with self.assertRaisesRegex(Refused, "must not become part of a release"):
             helm("template", "paddock", CHART, "--is-upgrade", values={"stopped": True, "recovery": {"pod": 0}})
 
+    def test_recovery_job_has_the_labels_and_annotations_of_the_servers_but_not_their_app(self):
+        objects = render({**EVERYTHING, "stopped": True, "recovery": {"pod": 0}})
+        job, server = (objects[name]["spec"]["template"]["metadata"] for name in ("Job/paddock-recovery", "StatefulSet/paddock"))
+        self.assertEqual(job["labels"], {**server["labels"], "app": "paddock-backup"})
+        self.assertEqual(job["annotations"], EVERYTHING["podAnnotations"])
+
+    def test_recovery_loop_creates_no_job_that_would_wait_for_a_deleted_claim(self):
+        cluster = """
+            helm() { if [ "$1" = get ]; then echo '{stopped: true, storage: {log: {size: 1Gi}}}'; else command helm "$@"; fi; }
+            kubectl() {
+              case "$*" in
+                "get pvc"*" data-paddock-0"* | "get pvc"*" data-log-paddock-2"*) return 1 ;;
+                create*) grep -o 'hostname: .*' ;;
+              esac
+            }
+        """
+        steps = [chart_docs.block("Recover from quorum loss", number) for number in (1, 2)]
+        result = subprocess.run(["bash", "-c", "\n".join([cluster, *steps])], cwd=ROOT, capture_output=True, encoding="utf-8")
+        self.assertEqual(result.stdout, "hostname: paddock-1\n", result.stderr)
+
     def test_recovery_job_cannot_be_installed(self):
         with HTTPServer(("127.0.0.1", 0), EmptyCluster) as server, tempfile.NamedTemporaryFile() as empty:
             threading.Thread(target=server.serve_forever).start()

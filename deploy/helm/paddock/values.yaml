@@ -159,6 +159,7 @@ nodeAffinity: {}
 tolerations: []
 topologySpreadConstraints: []
 priorityClassName: ""
+# These two apply to the servers and to the recovery job.
 podLabels: {}
 podAnnotations: {}
 podSecurityContext:

@@ -30,9 +30,12 @@ spec:
   template:
     metadata:
       labels:
-        # The label of all jobs. The NetworkPolicy lets them ask a server that still runs.
-        app: {{ $name }}-backup
-        {{- include "paddock.labels" . | nindent 8 }}
+        # All jobs have this app label. The NetworkPolicy lets them ask a server that still runs.
+        {{- merge (dict "app" (print $name "-backup")) (include "paddock.labels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+      {{- /* The job runs with a server's configuration, which an injector may complete because of a label or an annotation. */}}
+      {{- with .Values.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       {{- include "paddock.pod" . | nindent 6 }}
       restartPolicy: Never
