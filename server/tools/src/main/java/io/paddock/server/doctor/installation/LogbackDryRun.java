@@ -102,6 +102,9 @@ final class LogbackDryRun {
         LogbackDryRun run = new LogbackDryRun(resources);
         properties.forEach(run.loggers::putProperty);
         run.configurator.doConfigure(file);
+        if (run.interpretation() == null) {
+            throw new IllegalArgumentException("it has no <configuration> element");
+        }
         ZooKeeperLoggers.install(run.loggers);
         return run;
     }

@@ -54,11 +54,11 @@ final class LogbackFileCheck {
                     "The file is unreadable or not well-formed XML, so Logback would ignore it: "
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     "Correct the file's syntax, and make it readable for the server's user.");
-        } catch (RuntimeException e) { // Logback throws these for a wrong root element, and for unbalanced variables.
+        } catch (RuntimeException e) { // A wrong root element, or a malformed variable.
             report.blocker(
                     Check.LOGGING,
                     file,
-                    "Logback fails on this file: " + e + ".",
+                    "Logback fails on this file: " + e.getMessage() + ".",
                     "Check that the root element is <configuration>, and that each ${ has its }.");
         }
     }
