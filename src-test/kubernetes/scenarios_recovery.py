@@ -126,7 +126,8 @@ class Containers:
 
 def entrypoint(ns):
     """Two of three containers are lost, twice. A temporary container recovers first with all voters, and then with one."""
-    block = manual.blocks_by_heading("deploy/containers.md")[HEADING, 0]
+    blocks = manual.blocks_by_heading("deploy/containers.md")
+    block = blocks[HEADING, 0] + blocks[HEADING, 1]
     containers, servers = Containers(ns), Containers.ADDRESSES
     for server in (1, 2, 3):
         containers.replace(server)

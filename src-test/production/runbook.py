@@ -15,7 +15,8 @@ class Runbook:
         sections = re.split(r"^## ", manual.text(f"runbooks/{self.name}.md"), flags=re.MULTILINE)
         self.text = "".join(each for each in sections if each.startswith(heading))
         expect(self.text, f"The runbook {self.name} has no section '{heading}'")
-        self.lines = {line for block in manual.blocks(self.text) for line in block.replace("\\\n", "").splitlines() if line}
+        without_output = re.sub(r"^ *```text\n.*?^ *```$", "", self.text, flags=re.MULTILINE | re.DOTALL)
+        self.lines = {line for block in manual.blocks(without_output) for line in block.replace("\\\n", "").splitlines() if line}
         self.remaining = set(self.lines)
 
     def take(self, containing: str) -> str:
