@@ -43,7 +43,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
             row("leader-hung", "Leader hangs", NOTHING, HANG_LEADER, LONG, IN_MANUAL),
             row("pause-1.5s", "Leader pauses for 1.5 s", NOTHING, pauseLeader(1500), PAUSES_LEADER),
             row("pause-3s", "Leader pauses for 3 s", NOTHING, pauseLeader(3000), PAUSES_LEADER),
-            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000), PAUSES_LEADER, IN_MANUAL),
+            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000), PAUSES_LEADER),
             row(
                     "pause-five-voters",
                     "Five voters; leader pauses for 5 s",
@@ -75,8 +75,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     "One server down; follower pauses for 5 s",
                     KILL_FOLLOWER,
                     pauseFollower(5000),
-                    ISOLATES,
-                    IN_MANUAL),
+                    ISOLATES),
             row(
                     "one-down-follower-8s",
                     "One server down; follower pauses for 8 s",
@@ -90,8 +89,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     "Leader pauses for 1.6 s; then the leader hangs",
                     withRespite(pauseLeader(1600)),
                     HANG_LEADER,
-                    LONG,
-                    IN_MANUAL),
+                    LONG),
             row(
                     "second-hang-five-voters",
                     "Five voters; leader killed; then its successor hangs",
@@ -154,8 +152,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     NOTHING,
                     e -> e.dropPacketsFrom(e.leader()),
                     ISOLATES,
-                    LONG,
-                    IN_MANUAL),
+                    LONG),
             row(
                     "leader-cannot-receive",
                     "Leader cannot receive",
