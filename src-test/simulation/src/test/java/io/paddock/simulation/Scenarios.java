@@ -58,6 +58,7 @@ final class Scenarios {
             SpaceBypassScenarioTest.class,
             FullDiskScenarioTest.class,
             DiskPolicyScenarioTest.class,
+            PurgeScriptScenarioTest.class,
             OracleScenarioTest.class);
 
     private Scenarios() {}

@@ -11,6 +11,7 @@ import io.paddock.server.space.LogLimit;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
@@ -64,6 +65,7 @@ final class SimDiskPolicy implements DiskEffects {
     private final Retention retention;
     private final SnapshotWriter writer;
     private final SnapshotSchedule schedule;
+    private final NeededFiles neededFiles;
     private final DiskPolicy policy;
     private final LearnerSpace learnerSpace;
     private final ArrayDeque<DiskEvent> events = new ArrayDeque<>();
@@ -89,6 +91,7 @@ final class SimDiskPolicy implements DiskEffects {
         this.retention = storage.newRetention();
         this.writer = new SnapshotWriter(disk, DIRECTORY, SnapshotOptions.DEFAULTS, new InterleavingGuard());
         this.schedule = new SnapshotSchedule(machine.schedule(), new Random(luck.next()), this::tryRequestSnapshot);
+        this.neededFiles = new NeededFiles(disk, DIRECTORIES, schedule);
         this.policy = new DiskPolicy(space, machine.retain(), tickMs, schedule::isAgreed, this);
         this.learnerSpace = new LearnerSpace(space, policy, this::post);
         space.releaseForSmallFiles();
@@ -102,6 +105,10 @@ final class SimDiskPolicy implements DiskEffects {
         return logSpace;
     }
 
+    NeededFiles neededFiles() {
+        return neededFiles;
+    }
+
     LearnerSpace learnerSpace() {
         return learnerSpace;
     }
@@ -111,6 +118,7 @@ final class SimDiskPolicy implements DiskEffects {
                 .onRecovered(state.tree(), writer, retention, machine.retain() > 0, !peer.isStandalone());
         schedule.onTreeSize(TreeSize.of(state.tree()).snapshotBytes());
         schedule.onRecovered(state.statistics().replayed(), state.statistics().replayedBytes(), false);
+        neededFiles.onRecovered(state);
     }
 
     void start() {
@@ -129,13 +137,21 @@ final class SimDiskPolicy implements DiskEffects {
 
     void afterBatch() {
         if (schedule.isDue(storage.log().recordsSinceRoll(), storage.log().bytesSinceRoll())) {
-            storage.log().roll();
+            if (schedule.tryEndFile(storage.log().lastZxid())) {
+                storage.log().roll();
+            } else {
+                storage.log().skipRoll();
+            }
             schedule.onRolled();
         }
     }
 
     void step(long appendedBytes, boolean afterTask) {
         schedule.step(peer.localMs(), appendedBytes);
+        if (neededFiles.mayBeIncomplete()) { // Before the server repairs the loss, which would hide a wrong purge.
+            machine.onFileMissing();
+        }
+        neededFiles.step(storage.log(), peer.localMs());
         boolean held = policy.holdsLog();
         while (!events.isEmpty()) {
             policy.onEvent(events.remove(), peer.localMs());
@@ -172,6 +188,7 @@ final class SimDiskPolicy implements DiskEffects {
             schedule.onLeading();
         }
         if (replica.serves()) {
+            schedule.onApplied(replica.tree().lastZxid());
             schedule.onAgreed();
         } else {
             schedule.onAgreementLost();
@@ -319,6 +336,7 @@ final class SimDiskPolicy implements DiskEffects {
         try {
             Path file = writer.write(capture);
             peer.trace(() -> "writes " + file.getFileName());
+            neededFiles.onSnapshotWritten(file);
             retention.onWritten(file);
             machine.onSnapshotWritten();
             return true;

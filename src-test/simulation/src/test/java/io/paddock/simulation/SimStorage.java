@@ -10,6 +10,7 @@ import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.LogTask;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
@@ -61,6 +62,9 @@ final class SimStorage {
     /** Much smaller than in production, so that a short run also exceeds it. */
     static final long DIFF_BYTES_MAX = 60_000;
 
+    /** Much smaller than in production, so that short logs have entries too. */
+    private static final long INDEX_STEP_BYTES = 500;
+
     /** Something to do. */
     interface Task {
         void run() throws IOException;
@@ -75,6 +79,7 @@ final class SimStorage {
     private SimDisk disk;
     private TxnLog log;
     private HistoryKeeper keeper;
+    private LogIndex index;
     private CatchUpLog catchUps;
     private long partBytes = DIFF_BYTES_MAX;
     private HistoryChanges changes;
@@ -211,7 +216,8 @@ final class SimStorage {
         boolean othersRestore = peer.ensemble().decidesWithout(peer.sid());
         boolean votes = peer.ensemble().isVoter(peer.sid());
         changes = new HistoryChanges();
-        catchUps = new CatchUpLog(disk, DIRECTORY, 2 * world.zabOptions().initLimitMs(), peer::localMs);
+        index = new LogIndex(INDEX_STEP_BYTES);
+        catchUps = new CatchUpLog(disk, DIRECTORY, 2 * world.zabOptions().initLimitMs(), peer::localMs, index);
         appendedBytes = 0;
         policy = small == null
                 ? null
@@ -239,6 +245,10 @@ final class SimStorage {
                 this::runNow,
                 new Object(),
                 policy == null ? () -> {} : policy.space()::releaseForSmallFiles);
+        keeper.useIndex(index);
+        if (policy != null) {
+            keeper.reportTo(policy.neededFiles());
+        }
         return state;
     }
 
@@ -685,7 +695,12 @@ final class SimStorage {
     }
 
     private TxnLog openLog(long lastZxid) {
-        return new TxnLog(disk, DIRECTORY, lastZxid, LOG_OPTIONS, new LogListener(), () -> 0);
+        TxnLogOptions options = new TxnLogOptions(
+                LOG_OPTIONS.preAllocBytes(),
+                LOG_OPTIONS.forceSync(),
+                LOG_OPTIONS.slowForceMs(),
+                small == null ? LOG_OPTIONS.sizeLimitBytes() : small.logFileBytesMax());
+        return new TxnLog(disk, DIRECTORY, lastZxid, options, new LogListener(), () -> 0);
     }
 
     private final class LogListener implements TxnLogListener {
@@ -694,6 +709,25 @@ final class SimStorage {
         @Override
         public void creating(long zxid) {
             space.creating(zxid);
+        }
+
+        @Override
+        public void opened(LogFile file) {
+            if (policy != null) {
+                policy.neededFiles().onLogOpened(file);
+            }
+        }
+
+        @Override
+        public void closed(long lastZxid) {
+            if (policy != null) {
+                policy.neededFiles().onLogClosed(lastZxid);
+            }
+        }
+
+        @Override
+        public void batchBegins(Path file, long offset, long zxid) {
+            index.add(file, offset, zxid);
         }
 
         @Override

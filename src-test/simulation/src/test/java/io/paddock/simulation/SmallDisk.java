@@ -4,6 +4,8 @@ import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /** The file system of a machine whose server runs the disk policy, and the server's settings for it. Outlives the processes. */
 final class SmallDisk {
@@ -19,6 +21,8 @@ final class SmallDisk {
     private SnapshotSchedule.Options schedule = SnapshotSchedule.Options.every(Integer.MAX_VALUE);
     private PurgeRule rule;
     private long snapshotThreadMs = 3;
+    private long logFileBytesMax = -1;
+    private boolean mayLackFiles;
     private boolean mayOverflow;
     private Runnable beforeCompaction = () -> {};
     private Runnable duringSnapshot = () -> {};
@@ -94,6 +98,33 @@ final class SmallDisk {
     /** As without a configured snapCount. Applies from the next start. */
     void snapshotByCost(int transactionsPerFile, long largeBytes, long settleMs) {
         schedule = new SnapshotSchedule.Options(transactionsPerFile, 0, false, false, false, largeBytes, settleMs);
+    }
+
+    /** As with {@code txnLogSizeLimitInKb}. Applies from the next start. */
+    void limitLogFiles(long bytes) {
+        logFileBytesMax = bytes;
+    }
+
+    long logFileBytesMax() {
+        return logFileBytesMax;
+    }
+
+    /** Another program deletes a data file, which the server may need. */
+    void delete(String name) {
+        mayLackFiles = true;
+        try {
+            disk().delete(SimStorage.DIRECTORY.resolve(name));
+            disk().forceDirectory(SimStorage.DIRECTORY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A file that the server needs is missing. */
+    void onFileMissing() {
+        if (!mayLackFiles) {
+            throw new Broken("Q10", peer + " lacks a needed file that no other program has deleted");
+        }
     }
 
     /** As without a configured purge interval. */

@@ -212,7 +212,8 @@ public final class FourLetterWords {
                                 adminRequests.get(),
                                 totals == null ? -1 : totals.requests(),
                                 totals == null ? 0 : totals.nanos() / 1_000,
-                                drained != null && drained.longValue() == 1)
+                                drained != null && drained.longValue() == 1,
+                                server.missingFile())
                         .text();
     }
 

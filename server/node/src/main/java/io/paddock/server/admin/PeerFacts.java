@@ -12,9 +12,21 @@ import java.util.regex.Pattern;
  * @param adminRequests null if the client port does not take them
  * @param requests the number of answered requests since the start; -1 if it is not reported
  * @param micros the sum of their latencies
+ * @param missingFile a data file that the server's next start needs and that has vanished; null if there is none
  */
 public record PeerFacts(
-        String release, Admin admin, AdminRequests adminRequests, long requests, long micros, boolean drained) {
+        String release,
+        Admin admin,
+        AdminRequests adminRequests,
+        long requests,
+        long micros,
+        boolean drained,
+        String missingFile) {
+
+    public PeerFacts(
+            String release, Admin admin, AdminRequests adminRequests, long requests, long micros, boolean drained) {
+        this(release, admin, adminRequests, requests, micros, drained, null);
+    }
 
     /**
      * Where an AdminServer listens.
@@ -38,6 +50,7 @@ public record PeerFacts(
     private static final Pattern ADMIN =
             Pattern.compile("(?m)^AdminServer: (https?) port (\\d{1,5})(, loopback only)?$");
     private static final Pattern REQUESTS = Pattern.compile("(?m)^Requests: (\\d{1,18}) in (\\d{1,18}) us$");
+    private static final Pattern MISSING_FILE = Pattern.compile("(?m)^Missing file: ([\\w.]{1,64})$");
     private static final int PORT_MAX = 65_535;
 
     /** Ignores the lines that it does not understand. */
@@ -46,6 +59,7 @@ public record PeerFacts(
         Matcher admin = ADMIN.matcher(response);
         Matcher requests = REQUESTS.matcher(response);
         Matcher offer = ADMIN_REQUESTS.matcher(response);
+        Matcher missing = MISSING_FILE.matcher(response);
         boolean counted = requests.find();
         return new PeerFacts(
                 release.find() ? release.group(1) : null,
@@ -60,7 +74,8 @@ public record PeerFacts(
                         : null,
                 counted ? Long.parseLong(requests.group(1)) : -1,
                 counted ? Long.parseLong(requests.group(2)) : 0,
-                response.lines().anyMatch(FourLetterWords.DRAINED::equals));
+                response.lines().anyMatch(FourLetterWords.DRAINED::equals),
+                missing.find() ? missing.group(1) : null);
     }
 
     /** The line about a drain stays last, because scripts of earlier releases expect it there. */
@@ -76,6 +91,9 @@ public record PeerFacts(
         }
         if (requests >= 0) {
             text.append("Requests: " + requests + " in " + micros + " us\n");
+        }
+        if (missingFile != null) {
+            text.append("Missing file: " + missingFile + "\n");
         }
         return text.append(drained ? FourLetterWords.DRAINED + "\n" : "").toString();
     }

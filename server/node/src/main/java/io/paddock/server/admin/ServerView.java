@@ -86,6 +86,11 @@ public interface ServerView {
         return null;
     }
 
+    /** Returns the name of a data file that the next start needs and that has vanished, or null. */
+    default String missingFile() {
+        return null;
+    }
+
     /** Largest first, regardless of ACLs. The result can be a minute old, and can arrive on any thread. */
     CompletableFuture<List<SubtreeView>> largestSubtrees();
 

@@ -168,7 +168,7 @@ public final class PaddockServer {
         database.start();
         replicaThread.start(runMode.replica(), database.logThread()::append, () -> {
             reports.afterStep(replicaThread.replica().tree());
-            database.onApplied();
+            database.onApplied(replicaThread.replica().tree().lastZxid());
             clients.periods().onApplied();
         });
     }
@@ -207,6 +207,7 @@ public final class PaddockServer {
         health.onStopping();
         try {
             if (maintenance != null && clients.isOpen() && !failed.get()) {
+                database.awaitCompleteFiles(failed::get);
                 maintenance.beforeStop();
             }
         } finally {

@@ -193,6 +193,12 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                     name + " is drained, and refuses sessions. After the maintenance, run paddock undrain --server "
                             + row.address() + ".");
         }
+        String missingFile = member.peer().facts().missingFile();
+        if (missingFile != null) {
+            problems.add(name + " cannot restart with its data, because " + missingFile
+                    + " was deleted. Keep it running until a snapshot has replaced that file."
+                    + " See docs/concepts/durability.md#purge-scripts.");
+        }
         if (row.isStuck()) {
             problems.add(name + " has not caught up with the leader within " + Lag.CATCH_UP.toMillis()
                     + " ms. See docs/runbooks/slow-writes.md.");

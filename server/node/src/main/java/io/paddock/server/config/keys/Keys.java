@@ -78,8 +78,8 @@ public final class Keys {
     /** Number of snapshots that a purge keeps, at least 3. */
     public static final Key PURGE_RETAIN = file(Form.INT, "autopurge.snapRetainCount", "3");
     /**
-     * The server starts a new log file after a random number of transactions between half of this value and this value. If the key is set,
-     * it also takes a snapshot then. Unset: only if the <a href="docs/concepts/durability.md#snapshots">log is worth one</a>.
+     * The server takes a snapshot, usually with a new log file, after a random number of transactions between half of this value and this value.
+     * Unset: only if the <a href="docs/concepts/durability.md#snapshots">log is worth one</a>.
      */
     public static final Key SNAP_COUNT = property(Form.INT, "snapCount", "100000");
     /** Like {@code snapCount}, but in KiB of transaction log, and with the same difference between set and unset. 0 disables it. If neither key is set, the default autopurge lowers it to at most 128 MiB. */
@@ -88,7 +88,7 @@ public final class Keys {
     public static final Key SNAPSHOT_COMPRESSION = property(Form.TEXT, "snapshot.compression.method", "");
     /** Preallocation step of a log file in KiB. Paddock preallocates at most 256 KiB at a time. */
     public static final Key PREALLOC_SIZE = property(Form.LONG, "preAllocSize", "65536");
-    /** Size in KiB at which the server starts a new log file. -1 means no limit. */
+    /** Size in KiB at which the server starts a new log file. Every second such file causes a snapshot. -1 means no limit. */
     public static final Key TXN_LOG_SIZE_LIMIT = property(Form.LONG, "txnLogSizeLimitInKb", "-1");
     /** {@code no} acknowledges writes without fsync. A power loss can then lose acknowledged writes. */
     public static final Key FORCE_SYNC = property(Form.TEXT, "forceSync", "yes");

@@ -13,10 +13,12 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.ProgressDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
@@ -40,10 +42,13 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,11 +61,15 @@ public final class Database {
 
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
+    private static final Duration STOP_WAIT_MAX = Duration.ofMinutes(10);
+    private static final long STOP_POLL_MS = 20;
+
     private final ServerConfig config;
     private final Disk disk;
     private final DataDirs directories;
     private final Metrics metrics;
     private final Retention retention;
+    private final LogIndex index = new LogIndex();
     private final CatchUpLog catchUpLog;
 
     /** Held while files of the history are removed or replaced: log and snapshot thread take turns. */
@@ -76,6 +85,7 @@ public final class Database {
     private LogThread logThread;
     private SnapshotThread snapshotThread;
     private SnapshotSchedule schedule;
+    private NeededFiles neededFiles;
 
     public Database(ServerConfig config, Disk disk, Metrics metrics) {
         this.config = config;
@@ -89,7 +99,11 @@ public final class Database {
                 : (long) config.sessions().tickMs() * config.ensemble().initLimit();
         // A learner that is silent for initLimit has lost its connection, and gets as long again to reconnect.
         this.catchUpLog = new CatchUpLog(
-                disk, directories.logs(), 2 * initLimitMs, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                disk,
+                directories.logs(),
+                2 * initLimitMs,
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                index);
         retention.keepLogFrom(catchUpLog::oldestNeeded);
     }
 
@@ -136,7 +150,8 @@ public final class Database {
      * @param replicaThread has the tree that snapshots are taken of, and is told what is on disk
      * @param onFailure told when nothing can be written any more
      */
-    public void prepare(RecoveredState recovered, ReplicaThread replicaThread, FailureHandler onFailure) {
+    public void prepare(RecoveredState recovered, ReplicaThread replicaThread, FailureHandler onFailure)
+            throws IOException {
         snapshotThread = new SnapshotThread(
                 new SnapshotWriter(disk, directories.snapshots(), StorageSettings.snapshots(config), space),
                 retention,
@@ -154,12 +169,16 @@ public final class Database {
                 recovered.statistics().replayed(),
                 recovered.statistics().replayedBytes(),
                 !recovered.removedEphemerals().isEmpty());
+        schedule.onApplied(recovered.lastZxid());
+        neededFiles = new NeededFiles(disk, directories, schedule);
+        neededFiles.onRecovered(recovered);
+        snapshotThread.reportFilesTo(neededFiles::onSnapshotWritten);
         Counters counters = metrics.newCounters();
         Runnable moved = config.ensemble() == null
                 ? () -> {}
                 : () -> replicaThread.post(
                         () -> replicaThread.replica().participation().onDiskMoved());
-        listener = new StorageListener(counters, lock, space, moved);
+        listener = new StorageListener(counters, lock, space, moved, neededFiles, index);
         logThread = new LogThread(
                 openLog(recovered.lastZxid()),
                 schedule,
@@ -170,7 +189,15 @@ public final class Database {
         int retain = purges() ? config.purge().retainSnapshots() : 0;
         watcher = new DiskWatcher(
                 new DiskWatcher.Parts(
-                        space, listener, logThread, snapshotThread, schedule, replicaThread, changes, counters),
+                        space,
+                        listener,
+                        logThread,
+                        snapshotThread,
+                        schedule,
+                        neededFiles,
+                        replicaThread,
+                        changes,
+                        counters),
                 effects -> new DiskPolicy(space, retain, config.sessions().tickMs(), schedule::isAgreed, effects));
         keeper = config.ensemble() == null ? null : newKeeper();
     }
@@ -190,8 +217,9 @@ public final class Database {
                 : PurgeRule.forVolumes(disk.totalBytes(directories.snapshots()), logVolumeBytes);
     }
 
-    /** The replica thread calls this after it has applied transactions. */
-    public void onApplied() {
+    /** The replica thread calls this after it has applied transactions, up to that zxid. */
+    public void onApplied(long zxid) {
+        schedule.onApplied(zxid);
         watcher.onApplied();
     }
 
@@ -221,7 +249,7 @@ public final class Database {
     private HistoryKeeper newKeeper() {
         HistoryKeeper.Options options = new HistoryKeeper.Options(
                 config.serverId(), !purges(), StorageSettings.snapshots(config), this::recoveryOptions);
-        return new HistoryKeeper(
+        HistoryKeeper newKeeper = new HistoryKeeper(
                 options,
                 new ProgressDisk(disk, listener::moved),
                 directories,
@@ -229,6 +257,9 @@ public final class Database {
                 logThread::runLater,
                 files,
                 space::releaseForSmallFiles);
+        newKeeper.reportTo(neededFiles);
+        newKeeper.useIndex(index);
+        return newKeeper;
     }
 
     private RecoveryOptions recoveryOptions() {
@@ -271,12 +302,13 @@ public final class Database {
                     kept.complete(SuppliedSnapshot.replace(
                             disk, directories.snapshots(), was, becomes, StorageSettings.snapshots(config)));
                 }
-                schedule.onReplaced();
-                return openLog(becomes.zxid());
             } catch (IOException unwritten) {
                 kept.completeExceptionally(unwritten);
                 return openLog(was.zxid());
             }
+            neededFiles.onReplaced(becomes.zxid());
+            schedule.onReplaced();
+            return openLog(becomes.zxid());
         });
         return kept;
     }
@@ -359,6 +391,41 @@ public final class Database {
     /** Forces of the log that took longer than they should. Any thread. */
     public long slowForces() {
         return listener.slowForces();
+    }
+
+    /** Returns the name of a file that the next start needs and that has vanished, or null. Any thread; does not wait for the disk. */
+    public String missingFile() {
+        return neededFiles.firstMissing();
+    }
+
+    /**
+     * If a needed file has vanished, waits for the snapshot that replaces it. Call before an orderly stop, while the server still serves: afterwards
+     * its tree may have uncommitted transactions.
+     */
+    public void awaitCompleteFiles(BooleanSupplier hasFailed) throws InterruptedException {
+        if (!neededFiles.mayBeIncomplete()) {
+            return;
+        }
+        CountDownLatch checked = new CountDownLatch(1);
+        logThread.runLater(log -> {
+            neededFiles.check(log);
+            schedule.retryNow();
+            checked.countDown();
+            return log;
+        });
+        long deadlineNanos = System.nanoTime() + STOP_WAIT_MAX.toNanos();
+        while ((checked.getCount() > 0 || (missingFile() != null && schedule.canProgress()))
+                && !hasFailed.getAsBoolean()
+                && deadlineNanos - System.nanoTime() > 0) {
+            Thread.sleep(STOP_POLL_MS);
+        }
+        String missing = missingFile();
+        if (missing != null) {
+            LOG.error(
+                    "This server stops without a snapshot that replaces the deleted file {}. Put that file back before"
+                            + " the next start, or see docs/runbooks/corrupt-data.md",
+                    missing);
+        }
     }
 
     /** Waits until what was handed over is on disk, and releases the directories. */

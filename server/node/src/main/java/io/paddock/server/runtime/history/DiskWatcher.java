@@ -11,6 +11,7 @@ import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.space.DiskEffects;
 import io.paddock.server.storage.space.DiskEvent;
@@ -29,7 +30,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Steps the {@link DiskPolicy} on the log thread, and hands its effects to other threads. Owned by the log thread. */
+/** Steps the {@link DiskPolicy} and {@link NeededFiles} on the log thread, and hands the policy's effects to other threads. Owned by the log thread. */
 final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatcher.class);
@@ -43,6 +44,7 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
             LogThread logThread,
             SnapshotThread snapshots,
             SnapshotSchedule schedule,
+            NeededFiles neededFiles,
             ReplicaThread replicaThread,
             HistoryChanges changes,
             Counters counters) {}
@@ -98,6 +100,7 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     @Override
     public long betweenBatches(TxnLog current, long appendedBytes, boolean afterTask) throws InterruptedException {
         log = current;
+        parts.neededFiles.step(log, nowMs());
         step(events.poll(), appendedBytes, afterTask);
         if (policy.holdsLog()) {
             long startMs = nowMs();

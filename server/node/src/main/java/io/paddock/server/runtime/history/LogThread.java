@@ -216,7 +216,11 @@ public final class LogThread implements Runnable {
 
     private void rollIfDue() {
         if (snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
-            log.roll();
+            if (snapshots.tryEndFile(log.lastZxid())) {
+                log.roll();
+            } else {
+                log.skipRoll();
+            }
             snapshots.onRolled();
         }
     }

@@ -58,6 +58,7 @@ public final class SnapshotThread {
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
     private Consumer<Boolean> onFinished = written -> {};
+    private Consumer<Path> onWritten = file -> {};
 
     private volatile boolean purges;
     /** Null if a purge keeps only the configured number of snapshots. */
@@ -110,6 +111,11 @@ public final class SnapshotThread {
     /** The listener learns whether each snapshot of {@link #tryRequest} was written. Call before the first one. */
     void reportTo(Consumer<Boolean> listener) {
         onFinished = listener;
+    }
+
+    /** The listener learns of every snapshot that was written, before any purge. Call before the first one. */
+    void reportFilesTo(Consumer<Path> listener) {
+        onWritten = listener;
     }
 
     /** Snapshots that nobody waits for give way to the log while that is true. To be called before the first one. */
@@ -206,6 +212,7 @@ public final class SnapshotThread {
                 };
                 SnapshotThrottle pace = new SnapshotThrottle(givesWay, LockSupport::parkNanos);
                 file = writer.writePaced(image, pace);
+                onWritten.accept(file);
                 if (purges) {
                     retention.onWritten(file);
                 }

@@ -2,9 +2,13 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.recovery.DirectoryLock;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.space.DiskSpace;
 import io.paddock.server.storage.space.LogSpace;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +21,8 @@ final class StorageListener extends LogSpace {
     private final Counters counters;
     private final DirectoryLock lock;
     private final Runnable moved;
+    private final NeededFiles neededFiles;
+    private final LogIndex index;
 
     /** Written by the log thread, read by any. */
     private volatile long slowForces;
@@ -25,8 +31,16 @@ final class StorageListener extends LogSpace {
      * @param counters of the log thread
      * @param lock which keeps in mind what logs this server has begun
      */
-    StorageListener(Counters counters, DirectoryLock lock, DiskSpace space, Runnable moved) {
+    StorageListener(
+            Counters counters,
+            DirectoryLock lock,
+            DiskSpace space,
+            Runnable moved,
+            NeededFiles neededFiles,
+            LogIndex index) {
         super(space);
+        this.neededFiles = neededFiles;
+        this.index = index;
         this.counters = counters;
         this.lock = lock;
         this.moved = moved;
@@ -41,6 +55,21 @@ final class StorageListener extends LogSpace {
     public void creating(long zxid) {
         super.creating(zxid);
         lock.beforeLog(zxid);
+    }
+
+    @Override
+    public void opened(LogFile file) {
+        neededFiles.onLogOpened(file);
+    }
+
+    @Override
+    public void closed(long lastZxid) {
+        neededFiles.onLogClosed(lastZxid);
+    }
+
+    @Override
+    public void batchBegins(Path file, long offset, long zxid) {
+        index.add(file, offset, zxid);
     }
 
     @Override

@@ -95,6 +95,7 @@ final class MemberStorage {
     void afterStep(Replica replica) {
         history.allowWaiting(backlog.bytesBeside(replica.tree(), clients.clientStateBytes()));
         if (replica.serves()) {
+            snapshots.onApplied(replica.tree().lastZxid());
             snapshots.onAgreed();
         }
     }

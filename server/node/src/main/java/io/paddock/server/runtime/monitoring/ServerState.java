@@ -388,6 +388,11 @@ final class ServerState implements ServerView {
     }
 
     @Override
+    public String missingFile() {
+        return server.database().missingFile();
+    }
+
+    @Override
     public SecretStatus secretStatus(boolean countSessions) {
         if (server.config().access().sessionSecretFile() == null) {
             return null;

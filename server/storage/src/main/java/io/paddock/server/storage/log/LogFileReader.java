@@ -60,9 +60,9 @@ public final class LogFileReader implements Closeable {
         buffer = new byte[(int) Math.max(64, Math.min(BUFFER_BYTES, size))];
     }
 
-    /** Before the first {@link #next}: begins with the record at that {@link #offset}. */
+    /** Before the first {@link #next}: begins with the record at that {@link #offset}, or with the first record for 0. */
     public void skipTo(long recordOffset) {
-        nextOffset = recordOffset;
+        nextOffset = Math.max(LogFormat.HEADER_BYTES, recordOffset);
     }
 
     /** Goes to the next record; false at the {@link #end}. */

@@ -104,6 +104,9 @@ public final class TxnLog implements Closeable {
                 force(); // A record that repeats the last zxid can follow the roll.
                 startFile(zxid, FsyncMark.FirstRecord.of(payload, length));
             }
+            if (unforcedRecords == 0 && zxid > lastZxid) {
+                listener.batchBegins(path, writer.writtenBytes(), zxid);
+            }
             writer.append(payload, length);
         } catch (IOException e) {
             throw fail("write", e);
@@ -175,6 +178,11 @@ public final class TxnLog implements Closeable {
     public void roll() {
         force();
         rollPending = true;
+        skipRoll();
+    }
+
+    /** Restarts {@link #recordsSinceRoll} and {@link #bytesSinceRoll} as a roll does, but lets the current file grow. */
+    public void skipRoll() {
         recordsSinceRoll = 0;
         bytesOffset = -writer.fileBytes();
     }
@@ -236,6 +244,7 @@ public final class TxnLog implements Closeable {
         listener.moved();
         LOG.info("Creating new log file: {}", path.getFileName());
         writer.create(path);
+        listener.opened(log);
         if (options.forceSync()) {
             directoryFsync = disk.startFsync(() -> disk.forceDirectory(directory));
         }
@@ -265,6 +274,9 @@ public final class TxnLog implements Closeable {
     private void closeFile() {
         FsyncMarkWriter open = mark;
         mark = null;
+        if (writer.isOpen()) {
+            listener.closed(lastZxid);
+        }
         try (open) {
             writer.closeFile();
         } catch (IOException e) {

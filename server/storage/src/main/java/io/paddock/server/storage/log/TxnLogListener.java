@@ -1,5 +1,7 @@
 package io.paddock.server.storage.log;
 
+import java.nio.file.Path;
+
 /** Hears what the transaction log does, on the thread that owns it. */
 public interface TxnLogListener {
 
@@ -7,6 +9,15 @@ public interface TxnLogListener {
 
     /** A new log file, whose first transaction is this, is about to be made. */
     default void creating(long zxid) {}
+
+    /** The new file exists, and the next records go into it. */
+    default void opened(LogFile file) {}
+
+    /** The current file is closed, for whatever reason. Its last record has that zxid. */
+    default void closed(long lastZxid) {}
+
+    /** A batch begins with that transaction, at that offset of the file. */
+    default void batchBegins(Path file, long offset, long zxid) {}
 
     /** The log is about to take this much more disk space. */
     default void extending(long bytes) {}

@@ -49,6 +49,9 @@ public final class TxnLogReader implements Closeable {
     /** Torn batches in older files, after which ZooKeeper has continued. They are cut while the mark still explains them. */
     private final List<Tear> passedTears = new ArrayList<>();
 
+    /** Null if every file is read from its beginning. */
+    private LogIndex index;
+
     private int nextLog;
     private TailCheck tailCheck;
     private LogFileReader current;
@@ -91,6 +94,13 @@ public final class TxnLogReader implements Closeable {
      */
     public static TxnLogReader following(Disk disk, Path directory, long afterZxid) throws IOException {
         return new TxnLogReader(disk, directory, afterZxid, Long.MAX_VALUE, false);
+    }
+
+    /** As the other, but it skips what the index shows to be older. */
+    public static TxnLogReader following(Disk disk, Path directory, long afterZxid, LogIndex index) throws IOException {
+        TxnLogReader reader = following(disk, directory, afterZxid);
+        reader.index = index;
+        return reader;
     }
 
     /** Goes to the next record; false at the end of the history. */
@@ -204,6 +214,9 @@ public final class TxnLogReader implements Closeable {
                 log.path(),
                 nextLog == logs.size() ? TailCheck.NEWEST : logs.get(nextLog).zxid());
         current = new LogFileReader(disk, log, recordBytesMax);
+        if (index != null) {
+            current.skipTo(index.offsetUpTo(log.path(), afterZxid));
+        }
         return true;
     }
 

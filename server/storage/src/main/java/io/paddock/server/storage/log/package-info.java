@@ -2,6 +2,7 @@
  * The transaction log. {@link TxnLog} appends and fsyncs records; {@link TxnLogReader} reads them and rejects gaps.
  * {@link GroupCommit} decides when to fsync. {@link LogWriter} writes and preallocates the files.
  * {@link DirectWriter} appends large batches with direct I/O.
+ * {@link LogIndex} finds a record in a long file.
  * {@link LogRepair} truncates an incomplete last batch after a crash.
  *
  * <p><b>Owner:</b> the log thread owns {@link TxnLog}. <b>Uses:</b> {@code io}. <b>Invariants:</b> an fsynced record

@@ -8,6 +8,7 @@ import io.paddock.server.storage.log.LogExtent;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.RenamedCopy;
 import io.paddock.server.storage.snapshot.SnapshotFile;
@@ -41,6 +42,7 @@ public final class HistoryFiles {
     private final Path snapDirectory;
     private final Path logDirectory;
     private final boolean keepReplaced;
+    private LogIndex index = new LogIndex();
 
     /** @param keepReplaced {@link #replace} always moves the former files into a folder beside them, instead of removing them */
     public HistoryFiles(Disk disk, Path snapDirectory, Path logDirectory, boolean keepReplaced) {
@@ -48,6 +50,11 @@ public final class HistoryFiles {
         this.keepReplaced = keepReplaced;
         this.snapDirectory = snapDirectory;
         this.logDirectory = logDirectory;
+    }
+
+    /** Searches the log by this index, and removes the entries of the records that it removes. */
+    public void useIndex(LogIndex newIndex) {
+        index = newIndex;
     }
 
     /**
@@ -91,6 +98,7 @@ public final class HistoryFiles {
             disk.delete(snapshot.path());
         }
         disk.forceDirectory(snapDirectory);
+        index.removeAfter(zxid);
         cut(zxid, place);
         return true;
     }
@@ -138,6 +146,7 @@ public final class HistoryFiles {
     }
 
     private Path write(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved) throws IOException {
+        index.clear();
         SnapshotWriter writer = new SnapshotWriter(disk, snapDirectory, options);
         Path adopted = draft == null ? null : writer.tryAdopt(draft, received.zxid());
         return adopted == null ? writer.write(received, moved) : adopted;
@@ -194,7 +203,7 @@ public final class HistoryFiles {
     private record Place(Path file, long end) {}
 
     private Place find(long zxid, long afterZxid) throws IOException {
-        try (TxnLogReader reader = TxnLogReader.following(disk, logDirectory, afterZxid)) {
+        try (TxnLogReader reader = TxnLogReader.following(disk, logDirectory, afterZxid, index)) {
             while (reader.next()) {
                 if (reader.zxid() == zxid) {
                     return new Place(reader.file(), reader.offset() + LogFormat.FRAME_BYTES + reader.payload().length);
@@ -226,6 +235,7 @@ public final class HistoryFiles {
         for (LogFile log : LogFile.list(disk, logDirectory)) {
             long end = LogFormat.HEADER_BYTES;
             try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+                reader.skipTo(index.offsetUpTo(log.path(), zxid));
                 while (reader.next() && reader.zxid() <= zxid) {
                     end = reader.offset() + LogFormat.FRAME_BYTES + reader.payload().length;
                 }

@@ -8,9 +8,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the log is rolled and when a snapshot is taken (storage, section 8; decision 0037).
  *
- * <p>The log is rolled when it has grown by a random amount between half and all of a limit. A snapshot follows if the operator has set that
+ * <p>The schedule decides whenever the log has grown by a random amount between half and all of a limit. A snapshot is due if the operator has set that
  * limit, or if the log since the last snapshot has reached a random share of a snapshot's size. The random amounts keep the servers of an ensemble
  * from taking their snapshots together.
+ *
+ * <p>A purge script may keep only the newest {@link #LOGS_KEPT} logs. So the schedule rolls the log only for a snapshot, and takes a snapshot
+ * when logs with other causes have reached that number.
  *
  * <p>A server without a leader may show uncommitted transactions, so a snapshot that becomes due then waits for a leader. Any thread.
  */
@@ -19,8 +22,8 @@ public final class SnapshotSchedule {
     /**
      * The configuration.
      *
-     * @param snapCount records per log file; less than 2 counts as 2
-     * @param snapSizeBytes bytes per log file; 0 or less for no limit
+     * @param snapCount records between two decisions; less than 2 counts as 2
+     * @param snapSizeBytes bytes between two decisions; 0 or less for no limit
      * @param countIsSet whether the operator has set {@code snapCount}, which then causes a snapshot whatever it costs
      * @param sizeIsSet the same for {@code snapSizeBytes}
      * @param standalone whether a small tree gets a snapshot after every start that has replayed something
@@ -52,6 +55,12 @@ public final class SnapshotSchedule {
                     : new Options(snapCount, limit, false, false, standalone, largeBytes, settleMs);
         }
     }
+
+    /** Purge scripts keep at least this many of the newest logs, whether or not a snapshot covers the older ones. */
+    public static final int LOGS_KEPT = 3;
+
+    /** For {@link #onNeededFiles}: the files give no reason for a snapshot. */
+    public static final long NO_SNAPSHOT = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
 
@@ -101,6 +110,17 @@ public final class SnapshotSchedule {
     private boolean unsaved;
     /** There have been writes, but less than half of what makes the next snapshot due. */
     private boolean early;
+
+    /** Nothing waits for the tree before the first report. */
+    private long appliedZxid = Long.MAX_VALUE;
+
+    /** The end of the file that was rolled last. A snapshot waits for it, so that the next start does not need that file. */
+    private long rolledZxid;
+
+    // As last reported to onNeededFiles.
+    private int neededLogs;
+    private long wantedZxid = NO_SNAPSHOT;
+    private boolean filesMissing;
 
     /** {@code take} asks for a snapshot, and returns false if none can be taken now. */
     public SnapshotSchedule(Options options, Random random, BooleanSupplier take) {
@@ -154,6 +174,7 @@ public final class SnapshotSchedule {
     /** A snapshot from a leader or an operator has replaced the history. */
     public synchronized void onReplaced() {
         coveredBytes = appendedBytes;
+        rolledZxid = 0;
         owed &= !isLarge();
         onFinished(true);
     }
@@ -168,6 +189,40 @@ public final class SnapshotSchedule {
         }
     }
 
+    /**
+     * Reports the files that the next start needs. Call after each change.
+     *
+     * @param logs the number of logs among them
+     * @param snapshotZxid a snapshot is urgent as soon as the tree has reached this zxid; or {@link #NO_SNAPSHOT}
+     * @param missing whether one of the files has vanished
+     */
+    public synchronized void onNeededFiles(int logs, long snapshotZxid, boolean missing) {
+        if (missing && !filesMissing) {
+            retryNow();
+        }
+        neededLogs = logs;
+        wantedZxid = snapshotZxid;
+        filesMissing = missing;
+    }
+
+    /** Ends the delay after a failed snapshot. */
+    public synchronized void retryNow() {
+        owed |= failed;
+        failed = false;
+        retryAtMs = UNSET;
+    }
+
+    /** Whether a snapshot is in progress or about to begin, if one is needed. Otherwise a leader or a retry must come first. */
+    public synchronized boolean canProgress() {
+        return agreed && !failed;
+    }
+
+    /** The tree has reached that zxid. Call after recovery, and whenever the tree has changed. */
+    public synchronized void onApplied(long zxid) {
+        appliedZxid = zxid;
+        takeIfOwed();
+    }
+
     /** The tree shows only committed transactions. Call whenever that is so: it costs nothing when nothing is owed. */
     public synchronized void onAgreed() {
         agreed = true;
@@ -177,6 +232,7 @@ public final class SnapshotSchedule {
     /** The leader is lost, or the server stops. */
     public synchronized void onAgreementLost() {
         agreed = false;
+        rolledZxid = 0; // The next leader may truncate the log.
         settled = false;
         settledAtMs = UNSET;
     }
@@ -193,32 +249,33 @@ public final class SnapshotSchedule {
     public synchronized void step(long nowMs, long nowAppendedBytes) {
         appendedBytes = nowAppendedBytes;
         if (failed && retryAtMs == UNSET) {
-            retryAtMs = nowMs + retryDelayMs;
+            retryAtMs = nowMs + (filesMissing ? RETRY_MS_MIN : retryDelayMs);
             retryDelayMs = Math.min(RETRY_MS_MAX, 2 * retryDelayMs);
         } else if (nowMs >= retryAtMs) {
             failed = false;
             retryAtMs = UNSET;
             owed = true;
-            takeIfOwed();
         }
         if (agreed && !settled) {
             settledAtMs = Math.min(settledAtMs, nowMs + upperHalf(options.settleMs, shareDraw));
             settled = nowMs >= settledAtMs;
-            if (settled) {
-                takeIfOwed();
-            }
         }
+        takeIfOwed();
     }
 
+    /** The files' request lasts until a snapshot has met it. Repeating it meanwhile makes the snapshot in progress run at full speed. */
     private void takeIfOwed() {
-        if (owed && mayTake()) {
+        boolean filesWantOne = wantedZxid != NO_SNAPSHOT && appliedZxid >= wantedZxid;
+        if ((owed && mayTake()) || (filesWantOne && canProgress())) {
             tryTake();
         }
     }
 
     /** A log as long as the snapshot ends the wait: a server that keeps losing its leader must still take snapshots. */
     private boolean mayTake() {
-        return agreed && (settled || demanded || !isLarge() || uncoveredBytes() >= snapshotBytes);
+        return agreed
+                && appliedZxid >= rolledZxid
+                && (settled || demanded || !isLarge() || uncoveredBytes() >= snapshotBytes);
     }
 
     private boolean tryTake() {
@@ -233,7 +290,7 @@ public final class SnapshotSchedule {
         return true;
     }
 
-    /** Whether the log is to be rolled, given what was written since the last roll. */
+    /** Whether the log has reached a limit, given what was written since it last did. If so, call {@link #tryEndFile} and then {@link #onRolled}. */
     public synchronized boolean isDue(long records, long bytes) {
         unsaved = true;
         early = !exceedsSetLimit(2 * records, 2 * bytes) && !(exceeds(2 * records, 2 * bytes) && reachesShare(2));
@@ -241,10 +298,27 @@ public final class SnapshotSchedule {
         return exceeds(records, bytes);
     }
 
-    /** The log was rolled. */
+    /**
+     * Returns whether the current log file is to end after that zxid. Otherwise it grows until a later snapshot. One of the kept logs stays free for a
+     * restart, unless the snapshot is small and can begin now.
+     */
+    public synchronized boolean tryEndFile(long lastZxid) {
+        int logsMax = agreed && !failed && !isLarge() ? LOGS_KEPT : LOGS_KEPT - 1;
+        if (!isSnapshotDue() || neededLogs >= logsMax) {
+            return false;
+        }
+        rolledZxid = agreed ? lastZxid : 0;
+        return true;
+    }
+
+    private boolean isSnapshotDue() {
+        return demanded || reachesShare(1);
+    }
+
+    /** The log counts toward its next limit from here on, in a new file or in the same. */
     public synchronized void onRolled() {
         draw();
-        if (!demanded && !reachesShare(1)) {
+        if (!isSnapshotDue()) {
             return;
         }
         // Not only with the next batch, which waits for a new file: the snapshot would set out in a hurry.

@@ -1,6 +1,7 @@
 package io.paddock.server.storage.transfer;
 
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,10 +22,17 @@ public final class CatchUpLog {
     private final Path directory;
     private final long keepMs;
     private final LongSupplier clockMs;
+    private final LogIndex index;
     /** By connection. Guarded by this. */
     private final Map<Long, Reader> readers = new HashMap<>();
 
     public CatchUpLog(Disk disk, Path directory, long keepMs, LongSupplier clockMs) {
+        this(disk, directory, keepMs, clockMs, new LogIndex());
+    }
+
+    /** The same with an index that the writer of the log fills. */
+    public CatchUpLog(Disk disk, Path directory, long keepMs, LongSupplier clockMs, LogIndex index) {
+        this.index = index;
         this.disk = disk;
         this.directory = directory;
         this.keepMs = keepMs;
@@ -81,7 +89,7 @@ public final class CatchUpLog {
         private volatile LoggedSpans.Position sent;
 
         LoggedSpans open(MissingTxnRange lack) throws IOException {
-            return new LoggedSpans(disk, directory, lack.logged(), sent);
+            return new LoggedSpans(disk, directory, lack.logged(), sent, index);
         }
 
         void keepFrom(long zxid) {

@@ -5,12 +5,14 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.LogTask;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryFiles;
 import io.paddock.server.storage.recovery.JoinFile;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Recovery;
@@ -74,6 +76,9 @@ public final class HistoryKeeper {
     /** Whether the leader's snapshot is on disk, so that the marker goes with the next epochs. */
     private boolean restored;
 
+    /** Null if nothing tracks them. */
+    private NeededFiles neededFiles;
+
     private long epochAtStart;
 
     /** Of the tree on disk. */
@@ -108,6 +113,16 @@ public final class HistoryKeeper {
         this.epochs = new EpochFiles(disk, directories.snapshots());
         this.joinFile = new JoinFile(disk, directories.snapshots());
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
+    }
+
+    /** Reports each truncation and replacement. Call before the log thread starts. */
+    public void reportTo(NeededFiles tracker) {
+        neededFiles = tracker;
+    }
+
+    /** See {@link HistoryFiles#useIndex}. Call before the log thread starts. */
+    public void useIndex(LogIndex index) {
+        files.useIndex(index);
     }
 
     /** Reads what a leader sends in the place of the history. */
@@ -203,6 +218,9 @@ public final class HistoryKeeper {
             synchronized (lock) {
                 boolean done = files.truncate(zxid, reload);
                 result = new Truncated(done, done && reload ? recover() : null);
+                if (done && neededFiles != null) {
+                    neededFiles.onTruncated(zxid);
+                }
             }
             answer.accept(result);
             return logs.apply(result.done ? zxid : log.lastZxid());
@@ -342,6 +360,9 @@ public final class HistoryKeeper {
                     files.supersede(capture, drafted, options.snapshots, moved);
                 } else {
                     files.replace(capture, drafted, options.snapshots, moved);
+                }
+                if (neededFiles != null) {
+                    neededFiles.onReplaced(capture.zxid());
                 }
             }
         }

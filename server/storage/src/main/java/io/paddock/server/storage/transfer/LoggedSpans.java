@@ -4,6 +4,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
+import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import java.io.Closeable;
@@ -42,7 +43,8 @@ final class LoggedSpans implements Closeable {
     record Position(Path file, long offset, long zxid) {}
 
     /** {@code earlier} saves the search up to it, if it is not null. The log must not have been truncated or replaced since. */
-    LoggedSpans(Disk disk, Path directory, List<MissingTxnRange.Span> spans, Position earlier) throws IOException {
+    LoggedSpans(Disk disk, Path directory, List<MissingTxnRange.Span> spans, Position earlier, LogIndex index)
+            throws IOException {
         this.disk = disk;
         this.spans = spans;
         this.wanted = spans.get(0).first();
@@ -55,10 +57,11 @@ final class LoggedSpans implements Closeable {
             throw missing();
         }
         this.logs = all.subList(first, all.size());
+        firstOffset = index.offsetUpTo(logs.get(0).path(), wanted);
         if (earlier != null
                 && earlier.zxid < wanted
                 && earlier.file.equals(logs.get(0).path())) {
-            firstOffset = earlier.offset;
+            firstOffset = Math.max(firstOffset, earlier.offset);
         }
     }
 
@@ -117,7 +120,7 @@ final class LoggedSpans implements Closeable {
                 throw missing();
             }
             reader = new LogFileReader(disk, logs.get(nextLog++), RecoveryOptions.RECORD_BYTES_MAX);
-            if (nextLog == 1 && firstOffset != 0) {
+            if (nextLog == 1) {
                 reader.skipTo(firstOffset);
             }
         }

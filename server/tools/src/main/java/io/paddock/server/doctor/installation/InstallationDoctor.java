@@ -65,6 +65,7 @@ public final class InstallationDoctor {
             ScriptFileCheck.run(jvm, config, report);
         }
         DataSize size = new DataCheck(config, own != OwnServer.STOPPED, report).run();
+        PurgeScriptCheck.run(config, size, report);
         SpaceCheck.run(config, size, jvm.heapBytes(), report);
         ChangedDefaults.report(config, properties, report);
         return report;

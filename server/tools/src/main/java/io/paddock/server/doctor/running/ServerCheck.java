@@ -38,6 +38,14 @@ record ServerCheck(RunningServer server, Report report) {
                     "The server is read-only because it has no quorum.",
                     "See docs/runbooks/no-quorum.md.");
         }
+        String missingFile = server.member().peer().facts().missingFile();
+        if (missingFile != null) {
+            report.blocker(
+                    Check.DATA,
+                    server.address(),
+                    "The server cannot restart with its data, because " + missingFile + " was deleted.",
+                    "Keep it running until a snapshot has replaced that file. See docs/concepts/durability.md#purge-scripts.");
+        }
         checkFsync();
         if (server.reportsSpace()) {
             checkPaddockSpace();

@@ -7,7 +7,15 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.server.doctor.report.Check;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.log.LogCopy;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.wire.Proposal;
 import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -133,6 +141,7 @@ class InstallationDoctorTest {
             diskReserveBytes=999999999999999999     | 2 | blocker disk
             snapcount=5                             | 1 | warning no-effect .*did you mean snapCount
             jute.maxbuffer=5000000                  | 1 | warning no-effect .*jute.maxbuffer
+            txnLogSizeLimitInKb=1024                | 0 | note data txnLogSizeLimitInKb
             flushDelay=10                           | 0 | note no-effect .*flushDelay
             admin.enableServer=true                 | 0 | note changed-default admin.serverAddress
             """)
@@ -142,6 +151,28 @@ class InstallationDoctorTest {
         if (diagnosis.findings().equals(diagnosis.entries("findings"))) {
             assertThat(diagnosis.exitCode()).isEqualTo(exitCode);
         }
+    }
+
+    @Test
+    void aLimitOnLogFilesIsAWarningWhereAScriptMayPurge() throws Exception {
+        Diagnosis.of(config("txnLogSizeLimitInKb=1024", "autopurge.purgeInterval=0"))
+                .assertFinds("warning data txnLogSizeLimitInKb.*newest 3 logs");
+    }
+
+    @Test
+    void dataThatNeedsMoreThanThreeLogsIsAWarningWhereAScriptMayPurge() throws Exception {
+        Path config = config("autopurge.purgeInterval=0");
+        Files.delete(log());
+        for (long zxid = 1; zxid <= 4; zxid++) {
+            Diagnosis.of(config).assertHealthy();
+            TxnHeader header = new TxnHeader(1, 2, zxid, 3, OpCode.ERROR);
+            try (LogCopy next = new LogCopy(new FileDisk(), log().resolveSibling("log." + zxid), null)) {
+                next.append(Proposal.of(new LoggedTxn(header, new Txn.Failure(ErrorCode.NO_NODE), null))
+                        .payload());
+                next.finish();
+            }
+        }
+        Diagnosis.of(config).assertFinds("warning data .*needs the newest 4 logs");
     }
 
     @Test

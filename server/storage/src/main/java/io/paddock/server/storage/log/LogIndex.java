@@ -1,0 +1,58 @@
+package io.paddock.server.storage.log;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * A sparse index of the logs that this process has written. The log of a large tree grows until the next snapshot, and a truncation or a catch-up
+ * must not read such a file from its beginning (decision 0037). Thread-safe.
+ */
+public final class LogIndex {
+
+    private static final long STEP_BYTES = 4 << 20;
+
+    /** Covers the newest 64 GiB of the log, in about 2 MB of heap. */
+    private static final int ENTRIES_MAX = 16_384;
+
+    private record Entry(Path file, long offset) {}
+
+    private final long stepBytes;
+    private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+
+    public LogIndex() {
+        this(STEP_BYTES);
+    }
+
+    /** {@code stepBytes} is the least distance between two entries. */
+    public LogIndex(long stepBytes) {
+        this.stepBytes = stepBytes;
+    }
+
+    /** Offers the position of a record that is newer than all earlier ones. */
+    public synchronized void add(Path file, long offset, long zxid) {
+        if (offset - offsetUpTo(file, zxid) >= stepBytes) {
+            entries.put(zxid, new Entry(file, offset));
+            if (entries.size() > ENTRIES_MAX) {
+                entries.pollFirstEntry();
+            }
+        }
+    }
+
+    /** Returns where to begin reading the file, so that only records before that zxid are skipped; 0 without an entry. */
+    public synchronized long offsetUpTo(Path file, long zxid) {
+        Map.Entry<Long, Entry> floor = entries.floorEntry(zxid);
+        return floor != null && floor.getValue().file.equals(file) ? floor.getValue().offset : 0;
+    }
+
+    /** Call when the log has lost its records after that zxid. */
+    public synchronized void removeAfter(long zxid) {
+        entries.tailMap(zxid, false).clear();
+    }
+
+    /** Call when the logs have been replaced. */
+    public synchronized void clear() {
+        entries.clear();
+    }
+}

@@ -1,0 +1,257 @@
+package io.paddock.server.storage.recovery;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.log.LogExtent;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the files that the next start needs: the newest snapshot, and the logs with later transactions (storage, section 8). It requests a
+ * snapshot from the {@link SnapshotSchedule} when a purge script is about to delete one of those files, or when one has vanished.
+ *
+ * <p>The server's own changes arrive as events, and not from a listing. A listing cannot tell a deleted log from the end of an epoch.
+ *
+ * <p>The log thread owns the logs, and the snapshot thread reports its snapshots. All other state is guarded by this.
+ */
+public final class NeededFiles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NeededFiles.class);
+
+    private static final long CHECK_INTERVAL_MS = 1_000;
+
+    /** The end of the log that is being written. */
+    private static final long OPEN = Long.MAX_VALUE;
+
+    /** @param lastZxid at least the file's last transaction, and less than the next file's first */
+    private record Log(LogFile file, long lastZxid) {}
+
+    private final Disk disk;
+    private final DataDirs directories;
+    private final SnapshotSchedule schedule;
+
+    /** Null on a server without data. */
+    private SnapshotFile snapshot;
+
+    /** Oldest first. */
+    private final List<Log> logs = new ArrayList<>();
+
+    /** A file stays here until it is no longer needed, because a copy that somebody puts back may be outdated. */
+    private final Set<Path> missing = new LinkedHashSet<>();
+
+    /** How far the open log had been written when it vanished. */
+    private long vanishedAtZxid;
+
+    private long nextCheckMs = Long.MIN_VALUE;
+    private volatile String firstMissing;
+
+    public NeededFiles(Disk disk, DataDirs directories, SnapshotSchedule schedule) {
+        this.disk = disk;
+        this.directories = directories;
+        this.schedule = schedule;
+    }
+
+    /** Returns how many logs a start from that snapshot needs. */
+    public static int countLogsAfter(Disk disk, Path logDirectory, SnapshotFile snapshot) throws IOException {
+        return listLogsAfter(disk, logDirectory, snapshot.zxid(), OPEN).size();
+    }
+
+    private static List<Log> listLogsAfter(Disk disk, Path logDirectory, long snapshotZxid, long lastZxid)
+            throws IOException {
+        List<LogFile> files = LogFile.list(disk, logDirectory);
+        List<Log> needed = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            LogFile file = files.get(i);
+            long end = i + 1 < files.size() ? files.get(i + 1).zxid() - 1 : lastZxid;
+            // If the next file begins an epoch, its name does not tell where this file ends.
+            boolean mayEndEarlier = file.zxid() <= snapshotZxid && Zxid.counter(end) == 0;
+            if (end > snapshotZxid && !(mayEndEarlier && LogExtent.endsBy(disk, file, snapshotZxid))) {
+                needed.add(new Log(file, end));
+            }
+        }
+        return needed;
+    }
+
+    /** Call once, before the log is written. The start may have written a snapshot of the recovered state. */
+    public synchronized void onRecovered(RecoveredState state) throws IOException {
+        RecoveryStatistics statistics = state.statistics();
+        List<SnapshotFile> candidates = snapshotsUpTo(state.lastZxid());
+        snapshot = candidates.stream()
+                .filter(each -> each.name().equals(statistics.snapshot())
+                        || (each.zxid() == state.lastZxid()
+                                && !statistics.skippedSnapshots().contains(each.name())))
+                .findFirst()
+                .orElse(candidates.isEmpty() ? null : candidates.get(0));
+        logs.addAll(listLogsAfter(disk, directories.logs(), snapshotZxid(), state.lastZxid()));
+        update();
+    }
+
+    /** The log has been truncated after that zxid, and any later snapshots have been removed. */
+    public synchronized void onTruncated(long zxid) throws IOException {
+        if (snapshotZxid() > zxid) {
+            reload(zxid);
+        } else {
+            logs.removeIf(log -> log.file.zxid() > zxid);
+            logs.replaceAll(log -> new Log(log.file, Math.min(log.lastZxid, zxid)));
+            update();
+        }
+    }
+
+    /** A snapshot at that zxid, from a leader or an operator, has replaced the history. */
+    public synchronized void onReplaced(long zxid) throws IOException {
+        reload(zxid);
+    }
+
+    private void reload(long lastZxid) throws IOException {
+        snapshot = null;
+        for (SnapshotFile candidate : snapshotsUpTo(lastZxid)) {
+            if (candidate.looksComplete(disk)) {
+                setSnapshot(candidate);
+                break;
+            }
+        }
+        logs.clear();
+        logs.addAll(listLogsAfter(disk, directories.logs(), snapshotZxid(), lastZxid));
+        update();
+    }
+
+    private List<SnapshotFile> snapshotsUpTo(long zxid) throws IOException {
+        return SnapshotFile.list(disk, directories.snapshots()).stream()
+                .filter(each -> each.zxid() <= zxid)
+                .toList();
+    }
+
+    /** Call when the snapshot is durable, and before a purge can rely on it. */
+    public synchronized void onSnapshotWritten(Path file) {
+        SnapshotFile written =
+                SnapshotFile.named(file.getParent(), file.getFileName().toString());
+        if (written.zxid() >= snapshotZxid()) {
+            setSnapshot(written);
+            update();
+        }
+    }
+
+    /** The new snapshot has the name of a vanished one if there was no write in between. */
+    private void setSnapshot(SnapshotFile newest) {
+        snapshot = newest;
+        missing.remove(newest.path());
+    }
+
+    public synchronized void onLogOpened(LogFile file) {
+        logs.add(new Log(file, OPEN));
+        update();
+    }
+
+    public synchronized void onLogClosed(long lastZxid) {
+        logs.replaceAll(log -> log.lastZxid == OPEN ? new Log(log.file, lastZxid) : log);
+        update();
+    }
+
+    /** The log thread calls this between two batches, and about once a second while it is idle. */
+    public void step(TxnLog log, long nowMs) {
+        if (nowMs >= nextCheckMs) {
+            nextCheckMs = nowMs + CHECK_INTERVAL_MS;
+            check(log);
+        }
+    }
+
+    /** Looks for vanished files now. Call on the log thread, between two batches. */
+    public void check(TxnLog log) {
+        if (recordVanished(log.lastZxid()) && exists(directories.logs())) {
+            log.endFile(); // No start would find what is appended to a deleted file.
+        }
+    }
+
+    /** Returns whether the open log is missing. */
+    private synchronized boolean recordVanished(long loggedZxid) {
+        List<Path> vanished = vanished();
+        vanished.removeAll(missing);
+        if (!vanished.isEmpty()) {
+            LOG.error(
+                    "Another program has deleted {}, which the next start needs. This server takes a snapshot to"
+                            + " replace the missing data. Do not kill the server before it has logged that its data"
+                            + " files are complete again. A purge script must keep at least the newest {} logs and snapshots",
+                    vanished,
+                    SnapshotSchedule.LOGS_KEPT);
+            missing.addAll(vanished);
+            vanishedAtZxid = loggedZxid;
+            update();
+        }
+        return logs.stream().anyMatch(log -> log.lastZxid == OPEN && missing.contains(log.file.path()));
+    }
+
+    /** Whether a {@link #check} may be worthwhile. Any thread; a change that the log thread is making can look like a loss. */
+    public synchronized boolean mayBeIncomplete() {
+        return !missing.isEmpty() || !vanished().isEmpty();
+    }
+
+    /** Returns the name of a needed file that has vanished, or null. Any thread; does not wait for the disk. */
+    public String firstMissing() {
+        return firstMissing;
+    }
+
+    private List<Path> vanished() {
+        List<Path> files = paths();
+        files.removeIf(this::exists);
+        return files;
+    }
+
+    private boolean exists(Path file) {
+        try {
+            return disk.exists(file);
+        } catch (IOException unknown) {
+            return true; // The next check tries again.
+        }
+    }
+
+    private List<Path> paths() {
+        List<Path> paths = new ArrayList<>();
+        if (snapshot != null) {
+            paths.add(snapshot.path());
+        }
+        logs.forEach(log -> paths.add(log.file.path()));
+        return paths;
+    }
+
+    private long snapshotZxid() {
+        return snapshot == null ? -1 : snapshot.zxid();
+    }
+
+    private void update() {
+        logs.removeIf(log -> log.lastZxid <= snapshotZxid());
+        missing.retainAll(paths());
+        if (firstMissing != null && missing.isEmpty()) {
+            LOG.info("The data files are complete again: the next start needs no deleted file");
+        }
+        firstMissing = missing.isEmpty()
+                ? null
+                : missing.iterator().next().getFileName().toString();
+        schedule.onNeededFiles(logs.size(), wantedZxid(), !missing.isEmpty());
+    }
+
+    /** Returns the zxid that a snapshot must reach to be of use, or {@link SnapshotSchedule#NO_SNAPSHOT}. */
+    private long wantedZxid() {
+        long zxid = snapshot != null && missing.contains(snapshot.path()) ? snapshot.zxid() : -1;
+        for (Log log : logs) {
+            long end = log.lastZxid == OPEN ? vanishedAtZxid : log.lastZxid;
+            if (missing.contains(log.file.path()) && end > snapshotZxid()) {
+                zxid = end;
+            }
+        }
+        if (zxid >= 0) {
+            return zxid;
+        }
+        // Not the end of a later log: while logs fill quickly, the tree might never reach that moving target.
+        return logs.size() >= SnapshotSchedule.LOGS_KEPT ? logs.get(1).lastZxid : SnapshotSchedule.NO_SNAPSHOT;
+    }
+}

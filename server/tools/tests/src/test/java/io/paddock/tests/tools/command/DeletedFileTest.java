@@ -1,0 +1,65 @@
+package io.paddock.tests.tools.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.tests.tools.scripts.InProcess;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerProcess;
+import io.paddock.testsupport.ServerSetup;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Another program deletes a file that a running server needs for its next start. */
+@Tag("long")
+class DeletedFileTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void theServerReportsTheFileAndSavesItsTreeBeforeItStops() throws Exception {
+        try (ServerProcess server =
+                ServerSetup.of(Installation.paddock(), folder).start()) {
+            Path data = folder.resolve("data/version-2");
+            create(server, "/before");
+            // Each snapshot fails, because it cannot remove what looks like the rest of an earlier attempt.
+            Path obstacle = Files.createDirectories(data.resolve("unfinished-snapshot.1/obstacle"));
+            Files.delete(data.resolve("log.1"));
+
+            server.awaitLog(LIMIT, "Another program has deleted", "log.1", "Cannot write snapshot");
+            assertThat(run("status", server))
+                    .contains("cannot restart with its data, because log.1 was deleted")
+                    .doesNotContain("HEALTHY");
+            assertThat(run("doctor", server)).contains("BLOCKER [data]", "log.1 was deleted");
+            create(server, "/after");
+
+            Files.delete(obstacle);
+            server.stop();
+            assertThat(server.log()).contains("The data files are complete again");
+            server.start();
+            create(server, "/before/child");
+            create(server, "/after/child");
+            assertThat(run("status", server)).doesNotContain("was deleted");
+        }
+    }
+
+    private static void create(ServerProcess server, String path) throws Exception {
+        try (Client client = Client.open(server.connectString())) {
+            client.blocking().create(NewNode.persistent(path));
+        }
+    }
+
+    private static String run(String command, ServerProcess server) throws InterruptedException {
+        return InProcess.merged(Map.of(), command, "--server", server.connectString())
+                .out();
+    }
+}
