@@ -286,6 +286,11 @@ final class CommittedHistory {
         return witness.node(zxid).isPrefixOf(witness.committed());
     }
 
+    /** A recovery has just started a history that has none of the clients' znodes. */
+    void startAtRecovery() {
+        applied = witness.committed();
+    }
+
     /** Applies the transactions that were committed since the last call. */
     void catchUp() {
         ArrayDeque<Long> zxids = new ArrayDeque<>();

@@ -5,6 +5,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.HistoryReplacement;
 import io.paddock.server.storage.recovery.QuorumRecovery;
+import io.paddock.server.storage.recovery.RecoveryEnd;
 import io.paddock.server.storage.recovery.RecoveryJoin;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.snapshot.SnapshotFile;
@@ -94,11 +95,12 @@ final class Disaster {
                 survivor.ensemble(), leastEpoch, survivor.clock().wallMs());
         Ensemble members = QuorumRecovery.members(
                 survivor.ensemble().peers(), voters, stage.simulation().world().membersChange(), epoch);
+        Ensemble usual = recovery.usualVoters(survivor.ensemble(), members);
         List<Ensemble> written = new ArrayList<>();
         boolean finished = runTool(
                 survivor,
                 crashAfter,
-                () -> recovery.apply(disk, epoch, survivor.clock().wallMs(), members, list -> {
+                () -> recovery.apply(disk, epoch, survivor.clock().wallMs(), members, usual, list -> {
                     disk.forceDirectory(SimStorage.DIRECTORY);
                     survivor.edit(list);
                     written.add(list);
@@ -126,7 +128,8 @@ final class Disaster {
                 peer.ensemble().peers(), voters, stage.simulation().world().membersChange(), epoch);
         QuorumRecovery recovery = new QuorumRecovery(
                 disk.durableCopy(), SimStorage.DIRECTORIES, peer.storage().reloadOptions());
-        runTool(peer, NO_CRASH, () -> recovery.apply(disk, epoch, peer.clock().wallMs(), members, peer::edit));
+        Ensemble usual = recovery.usualVoters(peer.ensemble(), members);
+        runTool(peer, NO_CRASH, () -> recovery.apply(disk, epoch, peer.clock().wallMs(), members, usual, peer::edit));
         peer.replacedOffline(witness.abandons(Zxid.of(epoch, 0)));
     }
 
@@ -177,6 +180,29 @@ final class Disaster {
         };
         return runTool(peer, crashAfter, () -> join.apply(disk, peer.sid(), report, effect, source.ensemble(), writer))
                 || (movesData && joinOnce(peer, source, discard, NO_CRASH));
+    }
+
+    /** Stops the server and runs {@code paddock recover --end}. Returns whether the command has finished. */
+    boolean end(SimPeer peer, boolean discard, int crashAfter) throws IOException {
+        peer.kill("ends the recovery");
+        peer.storage().crash();
+        SimDisk disk = peer.storage().disk();
+        RecoveryEnd end = new RecoveryEnd(
+                disk.durableCopy(), SimStorage.DIRECTORIES, peer.storage().reloadOptions());
+        return (discard || end.otherVoters(peer.ensemble()) == null)
+                && runTool(peer, crashAfter, () -> end.apply(disk));
+    }
+
+    /** Waits until these servers have ended the recovery, and have no record of its voters. */
+    void requireEnded(Collection<SimPeer> peers) {
+        stage.simulation()
+                .expect(
+                        "L2",
+                        30_000,
+                        () -> peers.stream()
+                                .allMatch(peer -> peer.storage().hasEndedRecovery()
+                                        && !peer.storage().hasVotersFile()),
+                        "the recovery does not end");
     }
 
     /** After a power failure during a transfer, only the files tell which snapshot a server has. */

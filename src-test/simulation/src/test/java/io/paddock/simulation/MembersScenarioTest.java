@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Members that join, leave and change while they serve: hazards H37 and H38. */
 class MembersScenarioTest {
 
-    private static final List<AuthId> SUPER = List.of(new AuthId("super", ""));
+    static final List<AuthId> SUPER = List.of(new AuthId("super", ""));
 
     private final Stage stage = Stage.ofChangingMembers(3, 2);
 

@@ -4,7 +4,10 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.zab.peer.ZabOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** A run in which the seed and a {@link Profile} choose the ensemble, the clients and the faults. */
@@ -30,6 +33,11 @@ final class RandomRun {
     private OptionalLong bareQuorumElectionMs = OptionalLong.empty();
 
     RandomRun(long seed, Profile profile, Trace.Told told) {
+        this(seed, profile, told, false);
+    }
+
+    /** With {@code wasRecovered}, the ensemble goes through a whole recovery before the run. */
+    RandomRun(long seed, Profile profile, Trace.Told told, boolean wasRecovered) {
         this.profile = profile;
         this.luck = new Luck(seed ^ 0x5eed).fork();
         boolean gray = profile == Profile.GRAY;
@@ -50,6 +58,9 @@ final class RandomRun {
         this.checks = new FinalChecks(simulation, luck.fork());
         this.faults = new RandomFaults(world, FaultPlan.of(luck, profile), luck.fork());
         world.trace().line(0, () -> ensemble + ", weights " + ensemble.weights() + ", " + variant + ", " + options);
+        if (wasRecovered) {
+            recoverAndEnd();
+        }
         if (gray) {
             simulation.clients(1, ClientBudgets.AMPLE, 0);
             world.workload().clients().forEach(client -> client.sendWithChance(0.05));
@@ -70,6 +81,45 @@ final class RandomRun {
         }
         drawServerConditions();
         drawFeatures();
+    }
+
+    /** Leaves all servers stopped. The recovery keeps the voters, but drops their groups, so those come back by an edit. */
+    private void recoverAndEnd() {
+        Stage stage = new Stage(simulation);
+        Disaster disaster = new Disaster(stage);
+        Ensemble usual = world.ensemble();
+        List<SimPeer> members =
+                usual.peers().stream().map(peer -> stage.peer(peer.sid())).toList();
+        members.forEach(SimPeer::boot);
+        long[] sids = members.stream().mapToLong(SimPeer::sid).toArray();
+        SimPeer survivor = stage.leaderOf(sids);
+        stage.await("data", () -> survivor.durable().zxid > 0 || disaster.tryLock(survivor) > 0);
+        members.forEach(SimPeer::crash);
+        try {
+            disaster.recover(survivor, usual.voters(), List.of(), Disaster.NO_CRASH);
+            world.workload().committed().startAtRecovery();
+            survivor.boot();
+            for (SimPeer peer : members) {
+                if (peer != survivor) {
+                    disaster.join(peer, survivor, true, Disaster.NO_CRASH);
+                    peer.boot();
+                }
+            }
+            stage.leaderOf(sids);
+            if (!survivor.ensemble().sameVoters(usual)) {
+                members.forEach(SimPeer::crash);
+                members.forEach(peer -> peer.edit(usual));
+                members.forEach(SimPeer::boot);
+            } else if (survivor.storage().recordedVoters().usual() == null) {
+                disaster.end(survivor, false, Disaster.NO_CRASH);
+                survivor.boot();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        disaster.requireEnded(members);
+        world.witness().recoveryHasEnded();
+        members.forEach(peer -> peer.kill("the run begins"));
     }
 
     private int drawVoters() {

@@ -41,11 +41,13 @@ class RecoveredVotersScenarioTest extends RecoveryFixture {
     void theRecoveredListCannotReturnAtAnyMomentOfTheWayBack() throws IOException {
         for (int step = 0; step < 40; step++) {
             Ensemble recovered = recoverWithOneVoter();
-            restartWith(USUAL, 1, 2, 3);
+            stage.peer(3).crash(); // The way back ends when all three have served.
+            restartWith(USUAL, 1, 2);
             stage.peer(1).storage().losePowerAfter(step);
             stage.simulation().runUntil(1_000, () -> !stage.peer(1).isUp());
             stage.isolate(1);
             restartWith(recovered, 1);
+            restartWith(USUAL, 3);
             stage.pass(5_000);
             peers.forEach(disaster::tryLock);
             stage.mend();
@@ -59,11 +61,13 @@ class RecoveredVotersScenarioTest extends RecoveryFixture {
         Ensemble recovered = recoverWithOneVoter();
         stage.isolate(1);
         disaster.tryLock(stage.peer(1));
-        restartWith(USUAL, 1, 2, 3);
+        stage.peer(3).crash(); // With all three, the recovery would end.
+        restartWith(USUAL, 1, 2);
         stage.mend();
-        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(1);
+        assertThat(stage.leaderOf(1, 2).sid()).isEqualTo(1);
         stage.isolate(1);
         restartWith(recovered, 1);
+        restartWith(USUAL, 3);
         stage.pass(5_000);
         assertThat(stage.peer(1).serves()).isFalse();
         disaster.requireRecovered(peers.subList(1, 3));

@@ -33,12 +33,22 @@ class RecoverySeedsTest {
 
     @Test
     void aRecoveredHistorySurvivesCrashesAndReturningServers() {
-        runSeeds(false);
+        runSeeds(seed -> run(seed, false));
     }
 
     @Test
     void aRecoveredHistorySurvivesItsOperatorsMistakes() {
-        runSeeds(true);
+        runSeeds(seed -> run(seed, true));
+    }
+
+    /** {@link SimulationTest} runs this profile on ensembles that were never recovered. */
+    @Test
+    void membersChangeAfterTheEndOfARecovery() {
+        runSeeds(seed -> {
+            RandomRun run = new RandomRun(seed, Profile.MEMBERS, told(), true);
+            stage = new Stage(run.simulation());
+            run.run();
+        });
     }
 
     /** Two of three voters elect the second best, which the recorded list does not accept. */
@@ -47,12 +57,20 @@ class RecoverySeedsTest {
         run(971_983, true);
     }
 
-    private void runSeeds(boolean withMistakes) {
+    private interface Run {
+        void run(long seed) throws IOException;
+    }
+
+    private static Trace.Told told() {
+        return SEEDS == 1 ? Trace.Told.THE_END : Trace.Told.NOTHING;
+    }
+
+    private void runSeeds(Run one) {
         long first = Long.getLong("recovery.seed", 1);
         Map<Long, Throwable> failures = new TreeMap<>();
         for (long seed = first; seed < first + SEEDS; seed++) {
             try {
-                run(seed, withMistakes);
+                one.run(seed);
             } catch (IOException | RuntimeException | AssertionError e) {
                 failures.put(seed, e);
             }
@@ -61,7 +79,7 @@ class RecoverySeedsTest {
             StringBuilder report = new StringBuilder(failures.size() + " of " + SEEDS + " seeds fail:\n");
             failures.forEach((seed, e) -> report.append("-Drecovery.seed=" + seed + ": " + e + "\n"));
             throw new AssertionError(
-                    report + stage.simulation().trace().tail(),
+                    report + (stage == null ? "" : stage.simulation().trace().tail()),
                     failures.values().iterator().next());
         }
     }
@@ -74,13 +92,7 @@ class RecoverySeedsTest {
         Ensemble members =
                 luck.chance(0.3) ? Members.grouped(voters, observers, luck) : Members.majority(voters, observers);
         Variant variant = new Variant(Variant.observerOptions(luck.chance(0.3), true), 0, true);
-        stage = new Stage(new Simulation(
-                seed,
-                members,
-                dynamic ? 1 : 0,
-                variant,
-                ServerOptions.draw(luck),
-                SEEDS == 1 ? Trace.Told.THE_END : Trace.Told.NOTHING));
+        stage = new Stage(new Simulation(seed, members, dynamic ? 1 : 0, variant, ServerOptions.draw(luck), told()));
         disaster = new Disaster(stage);
         peers = members.peers().stream().map(peer -> stage.peer(peer.sid())).toList();
         peers.forEach(SimPeer::boot);
@@ -101,13 +113,41 @@ class RecoverySeedsTest {
                 recoverOn(survivor);
             }
         }
-        if (withMistakes && !dynamic) {
+        if (withMistakes && !dynamic && endedList() == null) {
             // The usual list may have the recovered voters as observers.
             if (observers > 0) {
                 changeList(Members.majority(peers.size(), 0));
             }
-            changeList(Members.majority(voters, observers));
+            if (endedList() == null) {
+                changeList(Members.majority(voters, observers));
+            }
         }
+        endRecovery();
+    }
+
+    /** The recovery must have ended by itself if the usual voters serve. Otherwise the operator ends it. */
+    private void endRecovery() throws IOException {
+        SimPeer leader = stage.leaderOf(peers.stream().mapToLong(SimPeer::sid).toArray());
+        Ensemble usual = leader.storage().recordedVoters().usual();
+        if (endedList() == null && (usual == null || !usual.sameVoters(leader.ensemble()))) {
+            SimPeer peer = any();
+            assertThat(disaster.end(peer, false, luck.below(10)) || disaster.end(peer, false, Disaster.NO_CRASH))
+                    .isTrue();
+            peer.boot();
+        }
+        disaster.requireEnded(peers);
+    }
+
+    /** Returns the list of a server that has ended the chosen recovery, or null. */
+    private Ensemble endedList() {
+        return peers.stream()
+                .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())
+                .filter(peer -> peer.isUp()
+                        ? peer.replica().recovery().hasEnded()
+                        : peer.storage().hasEndedRecovery())
+                .map(SimPeer::ensemble)
+                .findFirst()
+                .orElse(null);
     }
 
     private void recoverWithMistakes(SimPeer survivor) throws IOException {
@@ -149,13 +189,31 @@ class RecoverySeedsTest {
         switch (luck.below(10)) {
             case 0, 1, 2 -> disaster.joinOnce(peer, survivor, false, luck.below(30));
             case 3 -> disaster.joinOnce(peer, any(), false, luck.below(30));
-            case 4 -> restartWith(peer, lists.get(0));
-            case 5 -> restartWith(peer, lists.get(luck.below(lists.size())));
+            case 4 -> revert(peer, lists.get(0));
+            case 5 -> revert(peer, lists.get(luck.below(lists.size())));
             case 6 -> replaceDisk(peer, survivor);
+            case 7 -> endEarly(peer);
             default -> {}
         }
         if (luck.chance(0.7)) {
             peer.boot();
+        }
+    }
+
+    /** After the end, a list with other voters can split the ensemble, as if it was never recovered. Lists that servers already have stay. */
+    private void revert(SimPeer peer, Ensemble list) {
+        Ensemble ended = endedList();
+        if (ended == null || ended.sameVoters(list)) {
+            restartWith(peer, list);
+        }
+    }
+
+    /** The operator heeds only the warning about other lists. Servers may still be down, or have the old data. */
+    private void endEarly(SimPeer peer) throws IOException {
+        if (peer.serves()
+                && disaster.isRecovered(peer)
+                && peers.stream().allMatch(other -> other.ensemble().sameVoters(peer.ensemble()))) {
+            disaster.end(peer, false, luck.below(10));
         }
     }
 
@@ -187,7 +245,9 @@ class RecoverySeedsTest {
                 .max(Comparator.comparing(SimPeer::currentEpochOnDisk)
                         .thenComparing(peer -> peer.storage().recordedLists().size()))
                 .orElseThrow();
-        List<Ensemble> recorded = newest.storage().recordedLists();
+        List<Ensemble> recorded = newest.storage().hasEndedRecovery()
+                ? List.of(newest.ensemble())
+                : newest.storage().recordedLists();
         Ensemble last = recorded.get(recorded.size() - 1);
         List<Long> withData = peers.stream()
                 .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())

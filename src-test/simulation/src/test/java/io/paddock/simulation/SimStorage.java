@@ -577,10 +577,26 @@ final class SimStorage {
         cutting = true;
     }
 
-    /** The lists in the {@link VotersFile}; empty unless the data was recovered. */
+    /** The lists in the {@link VotersFile}; empty unless a recovery is in progress. */
     List<Ensemble> recordedLists() {
+        return recordedVoters().lists();
+    }
+
+    boolean hasEndedRecovery() {
+        return recordedVoters().hasEnded();
+    }
+
+    boolean hasVotersFile() {
         try {
-            return new VotersFile(disk, DIRECTORY, recoveryOnDisk).read().lists();
+            return disk.list(DIRECTORY).stream().anyMatch(name -> name.startsWith("paddock.voters-"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    RecordedVoters recordedVoters() {
+        try {
+            return new VotersFile(disk, DIRECTORY, recoveryOnDisk).read();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -75,6 +75,8 @@ final class Witness {
     /** The list of the newest leader since the {@link #origin}, or else the operator's. */
     private Ensemble lastRecoveredList;
 
+    private boolean isRecovering;
+
     /** By which what was committed last was committed. */
     private Ensemble quorums;
     /** Whether members change while servers run: by transactions, from which everybody could tell who decides. */
@@ -132,7 +134,15 @@ final class Witness {
         committed = origin;
         quorums = members;
         lastRecoveredList = members;
+        isRecovering = true;
         return origin;
+    }
+
+    /** From now on, changes of the members must meet the rules of an ensemble that was never recovered. */
+    void recoveryHasEnded() {
+        isRecovering = false;
+        deciding.clear();
+        deciding.add(lastRecoveredList);
     }
 
     /** An operator starts a history at that zxid, and then decides for another. */
@@ -372,7 +382,7 @@ final class Witness {
         }
         if (role.epoch() > newestEpoch) { // Else it stood still, and learns late of something that is over.
             newestEpoch = role.epoch();
-            if (origin == root) {
+            if (!isRecovering) {
                 decides(peer);
             } else {
                 takesOver(peer, role.epoch());
@@ -477,7 +487,7 @@ final class Witness {
         for (long sid : membersChange ? parties.keySet() : quorums.voters()) {
             Party candidate = parties.get(sid);
             // After a recovery, a file may have a list that is not in force. S4 and S9 judge a leader of such a list.
-            Quorums deciding = membersChange && origin == root ? ((SimPeer) candidate).quorums() : quorums;
+            Quorums deciding = membersChange && !isRecovering ? ((SimPeer) candidate).quorums() : quorums;
             if (candidate.isBlank() || isGivenUp(candidate.durable()) || committed.isPrefixOf(candidate.durable())) {
                 continue;
             }

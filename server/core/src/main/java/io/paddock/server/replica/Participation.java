@@ -80,7 +80,7 @@ public final class Participation {
         applyFailoverPolicy();
         election.onTick(nowMs(), this::send);
         machine.settle();
-        recovery.onTick(role(), nowMs(), this::send);
+        recovery.onTick(role(), nowMs(), this::send, world);
     }
 
     /** Returns the members that were lately heard on the other side of a recovery. */

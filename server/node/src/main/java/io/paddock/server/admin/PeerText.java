@@ -5,6 +5,7 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.RecoveryProgress;
 
 /** The word {@code peer}, which is ours: where the ensemble stands, as this member sees it. */
 final class PeerText {
@@ -58,7 +59,16 @@ final class PeerText {
                         + (report.recoveryStamp() == 0 ? "" : "Recovery stamp: " + report.recoveryStamp() + "\n")
                         + (report.cutoff() == null
                                 ? ""
-                                : "Recovery cutoff: " + report.cutoff().text() + "\n");
+                                : "Recovery cutoff: " + report.cutoff().text() + "\n")
+                        + progress(report.progress());
+    }
+
+    private static String progress(RecoveryProgress progress) {
+        if (progress == null) {
+            return "";
+        }
+        return "Recovery state: " + progress.state() + "\n"
+                + (progress.usualVoters().isEmpty() ? "" : "Usual voters: " + progress.usualVoters() + "\n");
     }
 
     private static String line(EnsembleView.Member member) {

@@ -57,6 +57,7 @@ public final class DisasterRecovery implements HistoryGuard {
     private final VoterGuard voters;
     private final RecoveryFence fence;
     private final OtherHistories otherHistories = new OtherHistories();
+    private final GuardReports guards = new GuardReports();
     private long nextCallMs = Long.MIN_VALUE;
 
     /** Connections whose first packet will tell whether they are for the role, or for the recovered snapshot. */
@@ -67,8 +68,8 @@ public final class DisasterRecovery implements HistoryGuard {
         this.history = self.history();
         this.election = election;
         this.state = new RecoveryState(history);
-        this.voters = new VoterGuard(history, self.configuration(), state);
-        this.fence = new RecoveryFence(self, state, voters::cutoff, newestAppliedMs);
+        this.voters = new VoterGuard(history, self.configuration(), state, guards);
+        this.fence = new RecoveryFence(self, state, voters::cutoff, voters::report, newestAppliedMs);
         election.trustLists(voters::isRecorded);
         election.requireFollowers(this::mayEstablish);
     }
@@ -105,7 +106,13 @@ public final class DisasterRecovery implements HistoryGuard {
                 highest,
                 state.recoveredEpoch(),
                 state.isSuperseded() ? 0 : state.id().stamp(),
-                state.isSuperseded() ? null : voters.cutoff());
+                state.isSuperseded() ? null : voters.cutoff(),
+                state.isSuperseded() ? null : voters.progress());
+    }
+
+    /** Whether this server has recorded the end of its recovery. */
+    public boolean hasEnded() {
+        return voters.report() == GuardReports.State.ENDED;
     }
 
     /** Returns the members that were lately heard on the other side of a recovery. */
@@ -120,17 +127,29 @@ public final class DisasterRecovery implements HistoryGuard {
 
     // The election port.
 
-    public void onTick(EnsembleRole role, long nowMs, ElectionEffects port) {
-        if (role instanceof Leading && state.id().exists() && nowMs >= nextCallMs) {
+    public void onTick(EnsembleRole role, long nowMs, ElectionEffects port, EnsembleEffects effects) {
+        if (!state.id().exists()) {
+            return;
+        }
+        boolean hadEnded = hasEnded();
+        voters.adoptReportedEnd(effects);
+        if (!(role instanceof Leading leading)) {
+            return;
+        }
+        voters.endIfUsualVotersServe(leading, self.sid(), effects);
+        if (hasEnded() && !hadEnded) {
+            callMembersExcept(List.of(), port);
+        } else if (nowMs >= nextCallMs) {
             nextCallMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
-            callAbsentMembers(role, port);
+            callMembersExcept(
+                    role.followership().learners().stream()
+                            .map(Followership.Standing::sid)
+                            .toList(),
+                    port);
         }
     }
 
-    private void callAbsentMembers(EnsembleRole role, ElectionEffects port) {
-        List<Long> present = role.followership().learners().stream()
-                .map(Followership.Standing::sid)
-                .toList();
+    private void callMembersExcept(List<Long> present, ElectionEffects port) {
         for (Peer member : self.configuration().current().peers()) {
             if (member.sid() != self.sid() && !present.contains(member.sid())) {
                 port.notify(member.sid(), election.report());
@@ -147,6 +166,9 @@ public final class DisasterRecovery implements HistoryGuard {
         RecoveryFence.Received received = fence.receive(from, sent, role, nowMs);
         if (self.configuration().current().peer(from) != null) {
             otherHistories.onHeard(from, received.other(), nowMs);
+            if (state.recoveredEpoch() > 0 || received.recovery().exists()) {
+                guards.onHeard(from, received.recovery(), sent.configuration());
+            }
         }
         if (received.needsResponse() && role.serves()) {
             port.notify(from, election.report());

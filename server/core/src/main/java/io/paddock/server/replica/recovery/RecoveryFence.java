@@ -51,8 +51,8 @@ import java.util.regex.Pattern;
 final class RecoveryFence {
 
     /** A comment before the member list, which ZooKeeper and earlier releases skip. */
-    private static final Pattern COMMENT =
-            Pattern.compile("#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?(?:#cutoff .*\n)?");
+    private static final Pattern COMMENT = Pattern.compile(
+            "#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?(?:#cutoff .*\n)?(?:#guard .*\n)?");
 
     /** A comment after the member list, with the fingerprint of the recovery that the sender refuses. */
     private static final String REFUSAL = "\n#refused ";
@@ -65,6 +65,7 @@ final class RecoveryFence {
     private final History history;
     private final RecoveryState state;
     private final Supplier<RecoveryCutoff> ownCutoff;
+    private final Supplier<GuardReports.State> ownGuard;
     private final ServedRecoveries served = new ServedRecoveries();
     private final LongSupplier newestAppliedMs;
 
@@ -87,7 +88,13 @@ final class RecoveryFence {
             OtherHistories.Server other,
             boolean needsResponse) {}
 
-    RecoveryFence(Self self, RecoveryState state, Supplier<RecoveryCutoff> ownCutoff, LongSupplier newestAppliedMs) {
+    RecoveryFence(
+            Self self,
+            RecoveryState state,
+            Supplier<RecoveryCutoff> ownCutoff,
+            Supplier<GuardReports.State> ownGuard,
+            LongSupplier newestAppliedMs) {
+        this.ownGuard = ownGuard;
         this.state = state;
         this.ownCutoff = ownCutoff;
         this.self = self;
@@ -158,7 +165,8 @@ final class RecoveryFence {
         }
         RecoveryCutoff cutoff = ownCutoff.get();
         return "#recovered " + state.recoveredEpoch() + (mayOffer(nowMs) ? " offered\n" : "\n") + "#stamp "
-                + state.id().stamp() + "\n" + (cutoff == null ? "" : cutoff.toComment());
+                + state.id().stamp() + "\n" + (cutoff == null ? "" : cutoff.toComment())
+                + ownGuard.get().toComment();
     }
 
     private static Notification withMembers(Notification n, String members) {

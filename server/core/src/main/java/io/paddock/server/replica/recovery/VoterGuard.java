@@ -3,7 +3,10 @@ package io.paddock.server.replica.recovery;
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.RecoveryProgress;
+import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.RecordedVoters;
@@ -16,13 +19,16 @@ import java.util.stream.IntStream;
 
 /**
  * Makes it safe to edit or revert the member list after a recovery, although the two lists may have separate quorums (hazard H54). It does nothing in
- * an ensemble that was never recovered.
+ * an ensemble that was never recovered, or whose recovery has ended.
  *
  * <ol>
  *   <li>Besides its own quorum, a new leader needs a follower from every quorum of each recorded list. So it has all commits of those lists, and their
  *       leaders can commit no more.
  *   <li>The leader and its learners record all these lists, and the leader's own, before they write the epoch as their current one.
  *   <li>Once the leader is established, they keep only its list. A server with an older record then finds a later history in every quorum.
+ *   <li>Only {@code paddock recover} starts a guard. A server without a record gets one only from a server that has one.
+ *   <li>A leader ends the guard when all usual voters follow it with the usual list. The end is final, and spreads in notifications.
+ *   <li>A server takes the end only from a server with the same voters. So a server with an outdated list stays guarded.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -32,11 +38,13 @@ final class VoterGuard {
     private final History history;
     private final Configuration configuration;
     private final RecoveryState state;
+    private final GuardReports others;
 
     /** On disk before any later change of the history. */
     private RecordedVoters stored = RecordedVoters.NONE;
 
-    VoterGuard(History history, Configuration configuration, RecoveryState state) {
+    VoterGuard(History history, Configuration configuration, RecoveryState state, GuardReports others) {
+        this.others = others;
         this.state = state;
         this.history = history;
         this.configuration = configuration;
@@ -48,6 +56,29 @@ final class VoterGuard {
 
     private RecordedVoters recorded() {
         return stored.recovery() == state.id().fingerprint() ? stored : RecordedVoters.NONE;
+    }
+
+    GuardReports.State report() {
+        if (recorded().hasEnded()) {
+            return GuardReports.State.ENDED;
+        }
+        return recorded().lists().isEmpty() ? GuardReports.State.UNKNOWN : GuardReports.State.ACTIVE;
+    }
+
+    /** A server can have the data without the record: after an upgrade, or after a crash between a snapshot and NEWLEADER. */
+    private boolean isActive() {
+        return state.id().exists()
+                && !recorded().hasEnded()
+                && (!recorded().lists().isEmpty() || others.isActiveAnywhere(state.id()));
+    }
+
+    /** Returns null without a recovery. */
+    RecoveryProgress progress() {
+        Ensemble usual = recorded().usual();
+        if (isActive()) {
+            return new RecoveryProgress(false, usual == null ? List.of() : usual.voters());
+        }
+        return state.id().exists() ? RecoveryProgress.ENDED : null;
     }
 
     /** Returns null if this server's recovery has served, or if the cutoff is unknown. */
@@ -93,7 +124,7 @@ final class VoterGuard {
     void onLeading(EnsembleEffects effects) {
         List<Ensemble> lists = new ArrayList<>(otherLists());
         lists.add(configuration.current());
-        record(new RecordedVoters(state.id().fingerprint(), lists), effects);
+        update(lists, effects);
     }
 
     /** Returns the data of NEWLEADER. */
@@ -106,10 +137,11 @@ final class VoterGuard {
     void onAnnounced(byte[] data, EnsembleEffects effects) {
         String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
         RecordedVoters announced = RecordedVoters.fromComments(text);
-        if (announced.lists().isEmpty() && state.id().exists() && text.length() > 1) {
-            announced = new RecordedVoters(state.id().fingerprint(), List.of(EnsembleText.read(text)));
+        if (!announced.lists().isEmpty()) {
+            record(announced, effects);
+        } else if (isActive() && text.length() > 1) {
+            update(List.of(EnsembleText.read(text)), effects);
         }
-        record(announced, effects);
     }
 
     /** This server has an established leader, or its members have changed under one. */
@@ -117,20 +149,72 @@ final class VoterGuard {
         List<Ensemble> lists = recorded().lists();
         Ensemble last = lists.isEmpty() ? configuration.current() : lists.get(lists.size() - 1);
         Ensemble inForce = isReconfigured(last) ? configuration.current() : last;
-        record(new RecordedVoters(state.id().fingerprint(), List.of(inForce)), effects);
+        update(List.of(inForce), effects);
+    }
+
+    void endIfUsualVotersServe(Leading role, long ownSid, EnsembleEffects effects) {
+        Ensemble usual = recorded().usual();
+        if (usual == null || !usual.sameVoters(configuration.current()) || configuration.changes()) {
+            return;
+        }
+        List<Followership.Standing> followers = role.followership().learners().stream()
+                .filter(learner -> learner.follower() && configuration.current().peer(learner.sid()) != null)
+                .toList();
+        boolean areBack = followers.stream().allMatch(this::servesWithOurList)
+                && usual.voters().stream()
+                        .allMatch(sid -> sid == ownSid || followers.stream().anyMatch(each -> each.sid() == sid));
+        if (areBack) {
+            end(effects);
+        }
+    }
+
+    /** A follower that serves has this leader's epoch on disk. A dynamic list reaches it in the log, and a static one only from its operator. */
+    private boolean servesWithOurList(Followership.Standing follower) {
+        Ensemble list = configuration.current();
+        return follower.serves()
+                && (configuration.changeable()
+                        ? follower.behind() <= Zxid.distance(list.version(), history.end())
+                        : others.hasVotersOf(follower.sid(), list));
+    }
+
+    /** A server that has had no leader since the recovery still needs its cutoff. */
+    void adoptReportedEnd(EnsembleEffects effects) {
+        if (state.id().hasServed(history.currentEpoch())
+                && !state.isSuperseded()
+                && !recorded().hasEnded()
+                && others.hasEndedUnder(state.id(), configuration.current())) {
+            end(effects);
+        }
+    }
+
+    private void end(EnsembleEffects effects) {
+        stored = RecordedVoters.ended(state.id().fingerprint());
+        effects.persistVoters(stored);
+    }
+
+    private void update(List<Ensemble> lists, EnsembleEffects effects) {
+        if (isActive()) {
+            record(new RecordedVoters(state.id().fingerprint(), lists), effects);
+        }
     }
 
     /** Addresses differ from leader to leader, and must not cost a failover more fsyncs. */
     private void record(RecordedVoters next, EnsembleEffects effects) {
         List<Ensemble> old = stored.lists();
-        boolean isSame = next.recovery() == stored.recovery()
+        boolean isSameRecovery = next.recovery() == stored.recovery();
+        if (isSameRecovery && stored.hasEnded()) {
+            return;
+        }
+        Ensemble usual = isSameRecovery && stored.usual() != null ? stored.usual() : next.usual();
+        boolean isSame = isSameRecovery
+                && (usual == null) == (stored.usual() == null)
                 && next.lists().size() == old.size()
                 && IntStream.range(0, old.size())
                         .allMatch(i -> old.get(i).sameVoters(next.lists().get(i))
                                 && old.get(i).version() == next.lists().get(i).version());
         if (next.recovery() != 0 && !isSame) {
-            stored = next;
-            effects.persistVoters(next);
+            stored = new RecordedVoters(next.recovery(), next.lists(), usual, next.cutoff());
+            effects.persistVoters(stored);
         }
     }
 }

@@ -11,12 +11,18 @@ import io.paddock.server.zab.wire.RecoveryCutoff;
  * @param recoveredEpoch the epoch of the newest recovery that the server knows, or 0
  * @param recoveryStamp see {@link RecoveryId}; 0 unless the server has the data of that recovery
  * @param cutoff null unless the server has the data of a recovery that has not served
+ * @param progress null without the data of a recovery, and from release 1.2.0 or earlier
  */
 public record HistoryReport(
-        HistoryEnd end, long highestEpoch, long recoveredEpoch, long recoveryStamp, RecoveryCutoff cutoff) {
+        HistoryEnd end,
+        long highestEpoch,
+        long recoveredEpoch,
+        long recoveryStamp,
+        RecoveryCutoff cutoff,
+        RecoveryProgress progress) {
 
     public HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch, long recoveryStamp) {
-        this(end, highestEpoch, recoveredEpoch, recoveryStamp, null);
+        this(end, highestEpoch, recoveredEpoch, recoveryStamp, null, null);
     }
 
     public HistoryReport(HistoryEnd end, long highestEpoch, long recoveredEpoch) {

@@ -11,22 +11,33 @@ import java.util.stream.Collectors;
  * the list in NEWLEADER as comments, which ZooKeeper and earlier releases skip.
  *
  * @param recovery the fingerprint of the recovery. Beside any other history, such as one that an operator has put back, the lists mean nothing
- * @param lists the leader's own list is the last. There are others only until that leader is known to be established
+ * @param lists the leader's own list is the last. There are others only until that leader is known to be established. There is none once the
+ *     recovery has ended
+ * @param usual the list from before the first {@code paddock recover}, or null if it is unknown. Release 1.2.0 skips and drops it
  * @param cutoff null unless {@code paddock recover} has made this record. It matters only until the recovery has a leader
  */
-public record RecordedVoters(int recovery, List<Ensemble> lists, RecoveryCutoff cutoff) {
+public record RecordedVoters(int recovery, List<Ensemble> lists, Ensemble usual, RecoveryCutoff cutoff) {
 
     public static final RecordedVoters NONE = new RecordedVoters(0, List.of());
 
     private static final String RECOVERY = "recovery=";
     private static final String COMMENT = "#voters ";
+    private static final String USUAL = "#usual ";
 
     public RecordedVoters {
         lists = List.copyOf(lists);
     }
 
     public RecordedVoters(int recovery, List<Ensemble> lists) {
-        this(recovery, lists, null);
+        this(recovery, lists, null, null);
+    }
+
+    public static RecordedVoters ended(int recovery) {
+        return new RecordedVoters(recovery, List.of());
+    }
+
+    public boolean hasEnded() {
+        return recovery != 0 && lists.isEmpty();
     }
 
     /** Throws {@link MalformedRecord}. */
@@ -39,29 +50,41 @@ public record RecordedVoters(int recovery, List<Ensemble> lists, RecoveryCutoff 
         if (lists.stream().anyMatch(list -> list.voters().isEmpty())) {
             throw new MalformedRecord("a member list has no voter");
         }
+        String usual = uncomment(text, USUAL);
         return new RecordedVoters(
-                Integer.parseInt(parts.get(0).substring(RECOVERY.length())), lists, RecoveryCutoff.find(text));
+                Integer.parseInt(parts.get(0).substring(RECOVERY.length())),
+                lists,
+                usual.isEmpty() ? null : EnsembleText.read(usual),
+                RecoveryCutoff.find(text));
     }
 
     public String text() {
         return lists.stream()
                         .map(EnsembleText::write)
-                        .collect(Collectors.joining("\n\n", RECOVERY + recovery + "\n\n", "\n"))
+                        .collect(Collectors.joining("\n\n", RECOVERY + recovery + "\n\n", ""))
+                + (usual == null ? "" : comment(EnsembleText.write(usual), USUAL))
+                + "\n"
                 + (cutoff == null ? "" : cutoff.toComment());
     }
 
     /** Returns {@link #NONE} if the member list has no such comments. Throws {@link MalformedRecord}. */
     public static RecordedVoters fromComments(String members) {
-        String text = members.lines()
-                .filter(line -> line.startsWith(COMMENT))
-                .map(line -> line.substring(COMMENT.length()))
-                .collect(Collectors.joining("\n"));
+        String text = uncomment(members, COMMENT);
         return text.isEmpty() ? NONE : read(text);
     }
 
     public String toComments() {
-        return lists.isEmpty()
-                ? ""
-                : text().lines().map(line -> "\n" + COMMENT + line).collect(Collectors.joining());
+        return lists.isEmpty() ? "" : comment(text(), COMMENT);
+    }
+
+    private static String comment(String text, String prefix) {
+        return text.lines().map(line -> "\n" + prefix + line).collect(Collectors.joining());
+    }
+
+    private static String uncomment(String text, String prefix) {
+        return text.lines()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .collect(Collectors.joining("\n"));
     }
 }

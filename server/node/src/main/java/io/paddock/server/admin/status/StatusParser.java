@@ -16,6 +16,7 @@ import io.paddock.server.admin.status.Space.Resource;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.history.HistoryReport;
+import io.paddock.server.zab.history.RecoveryProgress;
 import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.util.ArrayList;
@@ -196,7 +197,22 @@ public final class StatusParser {
                         number("Highest epoch: ", peer),
                         number("Recovered epoch: ", peer),
                         Math.max(0, number("Recovery stamp: ", peer)),
-                        RecoveryCutoff.parse(find("Recovery cutoff: (.*)", peer)));
+                        RecoveryCutoff.parse(find("Recovery cutoff: (.*)", peer)),
+                        progress(peer));
+    }
+
+    private static RecoveryProgress progress(String peer) {
+        String state = find("Recovery state: (.*)", peer);
+        String usual = find("Usual voters: \\[([0-9, ]+)]", peer);
+        return state == null
+                ? null
+                : new RecoveryProgress(
+                        state.equals(RecoveryProgress.ENDED.state()),
+                        usual == null
+                                ? List.of()
+                                : Stream.of(usual.split(", ", -1))
+                                        .map(StatusParser::number)
+                                        .toList());
     }
 
     private static EnsembleView view(String peer) {

@@ -1,9 +1,11 @@
 package io.paddock.server.admin.verdict;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.admin.Mode;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.RecoveryId;
+import io.paddock.server.zab.history.RecoveryProgress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,9 +15,10 @@ import java.util.stream.Collectors;
  * Compares the recoveries that the servers report. An abandoned attempt can have the highest epoch, so this class advises giving up data only in
  * favour of a recovery that was made to replace it, and is serving. Otherwise the operator must choose.
  */
-record Recoveries(List<SurveyedServer> members) {
+public record Recoveries(List<SurveyedServer> members) {
 
     private static final String RUNBOOK = "docs/runbooks/no-quorum.md";
+    private static final String WAY_BACK = "\"Return to the usual voters\" in " + RUNBOOK;
 
     /** Returns the summary if clients can write to data that a recovery contradicts; otherwise null. */
     String conflict() {
@@ -45,13 +48,65 @@ record Recoveries(List<SurveyedServer> members) {
                 + ".";
     }
 
-    /** Returns a sentence that follows the summary while a recovery's single voter remains; otherwise an empty string. */
+    /** Returns the state of the recovery on the serving servers, or null if none reports one. */
+    public String state() {
+        List<SurveyedServer> reporting =
+                inProgress().isEmpty() ? serving(member -> progressOf(member) != null) : inProgress();
+        return reporting.isEmpty() ? null : progressOf(reporting.get(0)).state();
+    }
+
+    /** Returns the sentences that follow the summary while a recovery is in progress; otherwise an empty string. */
     String nextStep(Ensemble ensemble) {
+        List<SurveyedServer> guarded = inProgress();
+        if (guarded.isEmpty()) {
+            return state() == null ? nextStepOfEarlierRelease(ensemble) : "";
+        }
+        SurveyedServer first = guarded.stream()
+                .filter(member -> member.report().mode() == Mode.LEADER)
+                .findFirst()
+                .orElse(guarded.get(0));
+        String subject = " The recovery in epoch " + first.peer().recoveredEpoch() + " is in progress";
+        if (!serving(member -> RecoveryProgress.ENDED.equals(progressOf(member)))
+                .isEmpty()) {
+            return subject + " only on " + names(guarded)
+                    + ". It ends there after a restart with the leader's member list.";
+        }
+        List<Long> usual = progressOf(first).usualVoters();
+        return subject
+                + (usual.isEmpty()
+                        ? ", and its usual voters are unknown. When all servers have their final member list, run paddock recover --end."
+                        : ". It ends when the usual voters " + usual
+                                + " all serve as voters. To keep other voters, run paddock recover --end.")
+                + outageOfTheWayBack(first.peer().members(), usual)
+                + " See " + WAY_BACK + ".";
+    }
+
+    /** A list with a version is dynamic, and changes without a restart. */
+    private static String outageOfTheWayBack(Ensemble list, List<Long> usual) {
+        boolean hasOutage = list != null
+                && list.version() == 0
+                && !list.voters().equals(usual)
+                && !list.voters().stream().allMatch(list::decidesWithout);
+        return hasOutage ? " Writes stop while one of the voters " + list.voters() + " restarts." : "";
+    }
+
+    private List<SurveyedServer> inProgress() {
+        return serving(
+                member -> progressOf(member) != null && !progressOf(member).hasEnded());
+    }
+
+    private static RecoveryProgress progressOf(SurveyedServer member) {
+        HistoryReport history = member.peer().history();
+        return history == null ? null : history.progress();
+    }
+
+    /** Release 1.2.0 reports no state, so only a single voter shows that its recovery is unfinished. */
+    private String nextStepOfEarlierRelease(Ensemble ensemble) {
         boolean isUnfinished = ensemble != null
                 && ensemble.voters().size() == 1
                 && ensemble.peers().size() > 1
                 && !serving(member -> servedBy(member).exists()).isEmpty();
-        return isUnfinished ? " To finish the recovery, see \"Return to the usual voters\" in " + RUNBOOK + "." : "";
+        return isUnfinished ? " To finish the recovery, see " + WAY_BACK + "." : "";
     }
 
     /** A recovery that is not serving may be abandoned, or may only lack its quorum. */

@@ -26,12 +26,22 @@ final class RecoveryLog {
     private final Supplier<DisasterRecovery> recovery;
     private volatile List<OtherHistories.Server> others = List.of();
 
+    /** As of the last step; null before the first. */
+    private Boolean hadEnded;
+
     RecoveryLog(Configuration configuration, Supplier<DisasterRecovery> recovery) {
         this.configuration = configuration;
         this.recovery = recovery;
     }
 
     void afterStep(List<OtherHistories.Server> heard) {
+        boolean hasEnded = recovery.get().hasEnded();
+        if (hasEnded && Boolean.FALSE.equals(hadEnded)) {
+            LOG.info(
+                    "The recovery in epoch {} has ended",
+                    recovery.get().state().id().epoch());
+        }
+        hadEnded = hasEnded;
         if (heard.equals(others)) {
             return;
         }
@@ -67,7 +77,8 @@ final class RecoveryLog {
             obstacles.add("the voters were " + recorded.voters()
                     + " when this data was last served, so the first leader with the voters "
                     + configuration.current().voters()
-                    + " needs a majority of them as voters too. If they are gone for good, run paddock recover"
+                    + " needs a majority of them as voters too. If they are gone for good, run paddock recover."
+                    + " If this is a copy for another ensemble, run paddock recover --end --discard"
                     + " (docs/runbooks/no-quorum.md)");
         }
         return obstacles;

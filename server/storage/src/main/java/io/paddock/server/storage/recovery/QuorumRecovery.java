@@ -1,7 +1,9 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
+import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
@@ -13,6 +15,7 @@ import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.RecordedVoters;
 import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +44,12 @@ public final class QuorumRecovery {
     /** Of the unused recovery that this one repeats, or null. A repetition gives up no more writes. */
     private final RecoveryCutoff earlier;
 
+    /** Of the previous recovery; null if it is unreadable. */
+    private final RecordedVoters recorded;
+
+    /** Whether this server waits for another recovery, and may already have its list. */
+    private final boolean hasJoined;
+
     private long highestEpoch;
 
     /** Loads the data as a start would. For a preview, pass a disk that discards changes. The hash seed must be random. */
@@ -61,16 +70,14 @@ public final class QuorumRecovery {
         this.end = new HistoryEnd(epochs.current(), state.lastZxid());
         this.previous = RecoveryMark.recovery(state.tree());
         this.random = options.hashSeed();
-        this.earlier = previous.hasServed(end.epoch())
-                ? null
-                : new VotersFile(disk, directories.snapshots(), previous.fingerprint()).tryReadCutoff();
+        this.recorded = new VotersFile(disk, directories.snapshots(), previous.fingerprint()).tryRead();
+        this.earlier = previous.hasServed(end.epoch()) || recorded == null ? null : recorded.cutoff();
+        RecoveryId joined = new JoinFile(disk, directories.snapshots())
+                .read(epochs.current())
+                .recovery();
+        this.hasJoined = joined.epoch() > epochs.accepted();
         // Other servers may wait for the same recovery as this one, and take no lower epoch.
-        this.highestEpoch = Math.max(
-                epochs.accepted(),
-                new JoinFile(disk, directories.snapshots())
-                        .read(epochs.current())
-                        .recovery()
-                        .epoch());
+        this.highestEpoch = Math.max(epochs.accepted(), joined.epoch());
     }
 
     public RecoveredState state() {
@@ -163,8 +170,49 @@ public final class QuorumRecovery {
                         .toList());
     }
 
-    /** Returns the folders with the previous files. */
-    public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, MemberWriter writer)
+    /**
+     * Returns the list from before the first recovery that has not ended, or null if it is unknown. A list that is too short would end the recovery
+     * while the real one can still return, so any doubt gives null.
+     *
+     * @param configured this server's list before the command
+     */
+    public Ensemble usualVoters(Ensemble configured, Ensemble members) {
+        if (recorded != null && !recorded.lists().isEmpty()) {
+            return recorded.usual();
+        } else if (recorded == null || isRepetition() || hasJoined) {
+            return null;
+        } else if (!members.sameVoters(configured)) {
+            return configured;
+        }
+        // The operator may have set the new list first, as in a container. The tree may show an earlier list.
+        Ensemble shown = shownMembers();
+        if (shown != null && !configured.voters().containsAll(shown.voters())) {
+            return shown;
+        }
+        boolean looksRecovered = configured.voters().size() == 1
+                || configured.voters().size() < configured.peers().size();
+        boolean isConfirmed = shown != null && shown.sameVoters(configured) && !previous.exists();
+        return looksRecovered && !isConfirmed ? null : configured;
+    }
+
+    /** Returns the list in {@code /zookeeper/config}, or null. A server's first snapshot has none. */
+    private Ensemble shownMembers() {
+        int node = state.tree().find(io.paddock.common.Path.of("/zookeeper/config"));
+        byte[] text = node == Tree.NONE ? null : state.tree().data(node);
+        try {
+            Ensemble shown = EnsembleText.read(text == null ? "" : new String(text, StandardCharsets.UTF_8));
+            return shown.voters().isEmpty() ? null : shown;
+        } catch (MalformedRecord unreadable) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the folders with the previous files.
+     *
+     * @param usual the result of {@link #usualVoters}
+     */
+    public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, Ensemble usual, MemberWriter writer)
             throws IOException {
         RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(lastWrite(), nowMs);
         Tree tree = state.tree();
@@ -174,7 +222,7 @@ public final class QuorumRecovery {
         RecoveryMark.markRecovered(tree, recovery);
         // After a crash, the snapshot must not start without its cutoff.
         new VotersFile(disk, directories.snapshots(), recovery.fingerprint())
-                .write(new RecordedVoters(recovery.fingerprint(), List.of(members), cutoff));
+                .write(new RecordedVoters(recovery.fingerprint(), List.of(members), usual, cutoff));
         String record = VotersFile.PREFIX + recovery.fingerprint();
         List<Path> folders = new HistoryReplacement(disk, directories)
                 .replaceBy(

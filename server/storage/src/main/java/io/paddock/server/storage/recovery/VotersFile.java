@@ -3,7 +3,6 @@ package io.paddock.server.storage.recovery;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.zab.wire.RecordedVoters;
-import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -11,21 +10,32 @@ import java.nio.file.Path;
  * Keeps the {@link RecordedVoters} beside the snapshots. ZooKeeper and earlier releases ignore the file.
  *
  * <p>Each recovery has its own file. A server writes the new record before the new snapshot, and a crash must not leave the old data without its record.
+ *
+ * <p>An empty file with another name records the end of a recovery. Release 1.2.0 writes the record again whenever it serves, so the end must outrank
+ * the record.
  */
 public final class VotersFile {
 
     static final String PREFIX = "paddock.voters-";
 
+    private static final String ENDED = "paddock.ended-";
+
     private final Disk disk;
+    private final int recovery;
     private final Path path;
+    private final Path end;
 
     public VotersFile(Disk disk, Path snapDirectory, int recovery) {
         this.disk = disk;
         this.path = snapDirectory.resolve(PREFIX + recovery);
+        this.end = snapDirectory.resolve(ENDED + recovery);
+        this.recovery = recovery;
     }
 
     public RecordedVoters read() throws IOException {
-        if (!disk.exists(path)) {
+        if (disk.exists(end)) {
+            return RecordedVoters.ended(recovery);
+        } else if (!disk.exists(path)) {
             return RecordedVoters.NONE;
         }
         try {
@@ -38,10 +48,19 @@ public final class VotersFile {
         }
     }
 
-    /** Returns null also if the file is unreadable, because the commands that ask for this replace the file. */
-    RecoveryCutoff tryReadCutoff() {
+    /** Reads the record for a server's start, and deletes a record that has outlived its recovery. */
+    public RecordedVoters load() throws IOException {
+        RecordedVoters voters = read();
+        if (voters.hasEnded() && disk.exists(path)) {
+            write(voters);
+        }
+        return voters;
+    }
+
+    /** Returns null if the file is unreadable. The commands that ask for this replace the file. */
+    RecordedVoters tryRead() {
         try {
-            return read().cutoff();
+            return read();
         } catch (IOException unreadable) {
             return null;
         }
@@ -49,6 +68,16 @@ public final class VotersFile {
 
     /** A crash leaves the old or the new file. */
     public void write(RecordedVoters voters) throws IOException {
-        TextFiles.replace(disk, path, voters.text());
+        if (!voters.hasEnded()) {
+            TextFiles.replace(disk, path, voters.text());
+            return;
+        }
+        TextFiles.replace(disk, end, "");
+        for (String name : disk.list(path.getParent())) {
+            if (name.startsWith(PREFIX) || (name.startsWith(ENDED) && !name.equals(ENDED + recovery))) {
+                disk.delete(path.resolveSibling(name));
+            }
+        }
+        disk.forceDirectory(path.getParent());
     }
 }

@@ -240,7 +240,7 @@ public final class HistoryKeeper {
                             disk,
                             directories.snapshots(),
                             RecoveryMark.recovery(tree).fingerprint())
-                    .read();
+                    .load();
         } catch (IOException e) {
             throw new StorageFailure("Cannot read the record of the voters: " + e.getMessage(), e);
         }

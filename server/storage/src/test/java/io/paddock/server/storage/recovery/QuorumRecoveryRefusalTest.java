@@ -15,11 +15,13 @@ import io.paddock.server.zab.history.EpochMargin;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.wire.HistoryEnd;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class QuorumRecoveryRefusalTest {
 
     private static final Ensemble MEMBERS = EnsembleText.read("server.1=a:1:2");
+    private static final Ensemble THREE = EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2");
 
     private final SimDisk disk = Records.disk();
 
@@ -57,8 +59,34 @@ class QuorumRecoveryRefusalTest {
                 .hasMessageContaining("but the limit is " + EpochMargin.EPOCH_MAX);
     }
 
+    @Test
+    void aListThatMayHaveBeenSetForTheRecoveryIsNotTakenForTheUsualOne() throws IOException {
+        Ensemble edited = EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer");
+        writeData();
+
+        assertThat(load().usualVoters(THREE, edited)).isEqualTo(THREE);
+        assertThat(load().usualVoters(THREE, THREE)).isEqualTo(THREE);
+        assertThat(load().usualVoters(edited, edited)).isNull();
+        assertThat(load().usualVoters(MEMBERS, MEMBERS)).isNull();
+    }
+
+    @Test
+    void theSnapshotTellsWhetherTheListWasSetForTheRecovery() throws IOException {
+        Ensemble withObserver = EnsembleText.read(EnsembleText.write(THREE) + "\nserver.4=d:1:2:observer");
+        Ensemble two = EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2");
+        writeData(EnsembleText.write(withObserver));
+
+        assertThat(load().usualVoters(two, two)).isEqualTo(withObserver);
+        assertThat(load().usualVoters(withObserver, withObserver)).isEqualTo(withObserver);
+    }
+
     private void writeData() throws IOException {
+        writeData("");
+    }
+
+    private void writeData(String shownMembers) throws IOException {
         Tree tree = new Tree(1);
+        tree.showConfiguration(shownMembers.getBytes(StandardCharsets.UTF_8), 0, 0);
         tree.lastZxid(7);
         try (TreeCapture capture = tree.capture()) {
             new SnapshotWriter(disk, Records.LOGS, SnapshotOptions.DEFAULTS).write(capture);

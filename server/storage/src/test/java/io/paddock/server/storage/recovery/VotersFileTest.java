@@ -20,6 +20,7 @@ class VotersFileTest {
             List.of(
                     EnsembleText.read("server.1=a:1:2\nserver.2=[::1]:1:2:observer;2181\nversion=100000000"),
                     EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.1=3")),
+            EnsembleText.read("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\ngroup.1=1:2\ngroup.2=3"),
             new RecoveryCutoff(0x500000007L, 1_700_000_000_000L));
 
     private final SimDisk disk = Records.disk();
@@ -39,6 +40,21 @@ class VotersFileTest {
         new VotersFile(disk, Records.LOGS, 78).write(new RecordedVoters(78, VOTERS.lists()));
 
         assertThat(file.read()).isEqualTo(VOTERS);
+    }
+
+    @Test
+    void theEndDeletesAllRecordsAndOutranksOneThatReturns() throws IOException {
+        new VotersFile(disk, Records.LOGS, 75).write(RecordedVoters.ended(75));
+        new VotersFile(disk, Records.LOGS, 76).write(new RecordedVoters(76, VOTERS.lists()));
+        file.write(VOTERS);
+
+        file.write(RecordedVoters.ended(77));
+        assertThat(disk.durableCopy().list(Records.LOGS)).containsExactly("paddock.ended-77");
+
+        file.write(VOTERS);
+        assertThat(file.load().hasEnded()).isTrue();
+        assertThat(disk.list(Records.LOGS)).containsExactly("paddock.ended-77");
+        assertThat(new VotersFile(disk, Records.LOGS, 78).read().hasEnded()).isFalse();
     }
 
     @Test

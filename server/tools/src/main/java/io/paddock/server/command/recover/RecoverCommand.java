@@ -24,6 +24,7 @@ import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.QuorumRecovery;
 import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.RecoveryEnd;
 import io.paddock.server.storage.recovery.RecoveryJoin;
 import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
@@ -79,7 +80,10 @@ public final class RecoverCommand implements Subcommand {
     @Option(names = "--join", description = "Take the member list of a recovered server.")
     boolean join;
 
-    @Option(names = "--discard", description = "With --join: give up writes that the source lacks.")
+    @Option(names = "--end", description = "End the recovery with the current voters.")
+    boolean end;
+
+    @Option(names = "--discard", description = "With --join or --end: give up writes.")
     boolean discard;
 
     @Option(names = "--apply", description = "Make the changes.")
@@ -90,17 +94,22 @@ public final class RecoverCommand implements Subcommand {
 
     @Override
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
-        if (join != voters.isEmpty() || (join && (!removed.isEmpty() || !fenced.isEmpty() || leastEpoch != 0))) {
+        boolean hasRecoveryOptions = !voters.isEmpty() || !removed.isEmpty() || !fenced.isEmpty() || leastEpoch != 0;
+        if (end && (join || hasRecoveryOptions)) {
+            throw new UsageError("--end keeps the current members. Give it only with --discard or --apply.");
+        } else if (!end && (join ? hasRecoveryOptions : voters.isEmpty())) {
             throw new UsageError("Give --voters on the survivor, or only --join on another server.");
         }
-        if (discard && !join) {
-            throw new UsageError("--discard needs --join.");
+        if (discard && !join && !end) {
+            throw new UsageError("--discard needs --join or --end.");
         }
         StoppedMember local = StoppedMember.read(terminal);
         try (DirectoryLock lock = local.lock(apply)) {
             assert lock != null;
             if (join) {
                 join(local, terminal);
+            } else if (end) {
+                end(local, terminal);
             } else {
                 recover(local, terminal);
             }
@@ -133,6 +142,8 @@ public final class RecoverCommand implements Subcommand {
                         : isDynamic
                                 ? "The voters join by themselves. On each observer, run paddock recover --join."
                                 : "On each other server, run paddock recover --join."));
+        Ensemble usual = recovery.usualVoters(local.members(), next);
+        printWayBack(usual, next, isDynamic, terminal);
         if (apply) {
             terminal.flush();
             FileChanges configuration = local.changes(next, epoch);
@@ -141,8 +152,59 @@ public final class RecoverCommand implements Subcommand {
                     local.directories(),
                     epoch,
                     disk -> recovery.apply(
-                            disk, epoch, System.currentTimeMillis(), next, members -> configuration.write()));
+                            disk, epoch, System.currentTimeMillis(), next, usual, members -> configuration.write()));
             local.printPreviousFiles(next, epoch, folders, terminal);
+        }
+    }
+
+    private static void printWayBack(Ensemble usual, Ensemble next, boolean isDynamic, Terminal terminal) {
+        terminal.println(
+                usual == null
+                        ? "The usual voters are unknown. When all servers have their final member list, run paddock recover --end."
+                        : "The recovery ends when the usual voters " + usual.voters()
+                                + " all serve as voters. To keep other voters, run paddock recover --end later.");
+        if (!isDynamic
+                && (usual == null || !usual.sameVoters(next))
+                && !next.voters().stream().allMatch(next::decidesWithout)) {
+            terminal.println("The way back needs a rolling restart. Writes will stop while one of the voters "
+                    + next.voters() + " restarts.");
+        }
+    }
+
+    private void end(StoppedMember local, Terminal terminal) throws IOException {
+        RecoveryEnd recovery = new RecoveryEnd(
+                new ReadOnlyDisk(),
+                local.directories(),
+                StorageSettings.recovery(local.config(), new Random().nextLong()));
+        if (recovery.hasEnded()) {
+            terminal.println("The recovery in epoch " + recovery.epoch() + " has already ended on this server.");
+            return;
+        }
+        Ensemble other = recovery.otherVoters(local.members());
+        if (other != null) {
+            String difference = "This server's data was last served by the voters " + other.voters()
+                    + ", but its member list differs, with the voters "
+                    + local.members().voters()
+                    + ". A leader with this list can lose their acknowledged writes.";
+            if (!discard) {
+                throw new IOException(
+                        difference
+                                + " Finish the change of the list first. If this is a copy for another ensemble, add --discard.");
+            }
+            terminal.println(difference);
+        }
+        terminal.println("This ends the recovery in epoch " + recovery.epoch() + " with the voters "
+                + local.members().voters() + ". The servers with these voters learn that when this server starts.");
+        terminal.println(
+                "Afterwards, servers that get an earlier member list can elect a second leader, and acknowledged writes can be lost."
+                        + " Replace that list everywhere, also in configuration management.");
+        if (apply) {
+            try {
+                recovery.apply(FileDisk.withPermissionsOf(file -> file.resolveSibling("acceptedEpoch")));
+            } catch (IOException e) {
+                throw new ChangeFailure(
+                        "end the recovery", e, "No data was deleted. Correct the cause, and repeat the command.");
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.paddock.server.command.status;
 
 import io.paddock.server.admin.SecretStatus;
 import io.paddock.server.admin.status.Space.Resource;
+import io.paddock.server.admin.verdict.Recoveries;
 import io.paddock.server.admin.verdict.SecretComparison;
 import io.paddock.server.admin.verdict.ServerRow;
 import io.paddock.server.admin.verdict.Survey;
@@ -156,6 +157,8 @@ public final class StatusCommand implements Subcommand {
         fields.put("failures_tolerated", verdict.tolerated());
         fields.put("summary", verdict.summary());
         fields.put("problems", verdict.problems());
+        fields.put(
+                "recovery", new Recoveries(rows.stream().map(ServerRow::member).toList()).state());
         SecretComparison.Counts sessions = secrets(rows).counts();
         fields.put("protected_sessions", sessions == null ? null : sessions.protectedSessions());
         fields.put("unprotected_sessions", sessions == null ? null : sessions.unprotectedSessions());

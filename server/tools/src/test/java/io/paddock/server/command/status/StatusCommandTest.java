@@ -217,6 +217,29 @@ class StatusCommandTest {
         assertThat(status(first)).contains("HEALTHY", "Return to the usual voters");
     }
 
+    @Test
+    void aRecoveryShowsUntilItHasEndedOnEveryServer() throws Exception {
+        String unknown = history(12, 10) + "Recovery state: in progress\n";
+        String ended = history(12, 10) + "Recovery state: ended\n";
+        second.plays("observer", 12, member(2, 1) + unknown);
+        third.plays("observer", 12, member(3, 1) + unknown);
+
+        first.plays("leader", 12, member(1, 1) + unknown + "Usual voters: [1, 2, 3]\n");
+        assertThat(status(second))
+                .contains(
+                        "HEALTHY", "epoch 10 is in progress", "voters [1, 2, 3] all", "one of the voters [1] restarts");
+
+        first.plays("leader", 12, member(1, 1) + unknown);
+        assertThat(status(first)).contains("usual voters are unknown", "paddock recover --end");
+
+        first.plays("leader", 12, member(1, 1) + ended);
+        second.plays("observer", 12, member(2, 1) + ended);
+        assertThat(status(first)).contains("in progress only on server 3.");
+
+        third.plays("observer", 12, member(3, 1) + ended);
+        assertThat(status(first)).contains("HEALTHY").doesNotContain("recover");
+    }
+
     private static String history(long epoch, long recoveredEpoch) {
         return "Current epoch: " + epoch + "\nLast logged zxid: 0x" + Long.toHexString(epoch << 32)
                 + "\nHighest epoch: " + epoch + "\nRecovered epoch: " + recoveredEpoch + "\n";

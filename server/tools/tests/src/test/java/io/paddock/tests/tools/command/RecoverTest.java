@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RecoverTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String VOTERS_FILE = "glob:**/paddock.voters-*";
 
     @TempDir
     Path directory;
@@ -104,7 +105,18 @@ class RecoverTest {
         assertThat(joined).doesNotExist();
         // On a busy machine, status rightly warns of a server that lags.
         assertThat(Eventually.eventually(LIMIT, () -> run(2, 0, "status" + all)))
-                .contains("2 of 2 voters");
+                .contains("2 of 2 voters", "is in progress. It ends when the usual voters [1] all");
+
+        run(1, 2, "recover --end --voters 1");
+        assertThat(run(1, 1, "recover --end --apply")).contains("is in use");
+        ensemble.server(1).stop();
+        assertThat(run(1, 0, "recover --end")).contains("can elect a second leader", "Nothing was changed");
+        assertThat(ensemble.directoryOf(1).resolve("data/version-2")).isDirectoryContaining(VOTERS_FILE);
+        run(1, 0, "recover --end --apply");
+        ensemble.server(1).begin();
+        requireEndedEverywhere();
+        assertThat(Eventually.eventually(LIMIT, () -> run(2, 0, "status" + all)))
+                .doesNotContain("recovery");
     }
 
     @Test
@@ -124,6 +136,42 @@ class RecoverTest {
         ensemble.server(3).begin();
         ensemble.awaitServing(3, LIMIT);
         requireRecovered(3);
+    }
+
+    /** With {@code -Dpaddock.release}, that release leads in between. Otherwise ZooKeeper does. */
+    @Test
+    @Tag("extended")
+    void aLeaderOfAnotherReleaseDoesNotReviveAnEndedRecovery() throws Exception {
+        ensemble = TestEnsemble.ofThree(directory, setup -> setup.shortLived().keepConfiguration());
+        ensemble.start(LIMIT);
+        RawClient.session(ensemble.server(1).port()).close();
+        ensemble.kill(ensemble.sids());
+        assertThat(run(1, 0, "recover --voters 1,2,3 --apply")).contains("usual voters [1, 2, 3]");
+        ensemble.start(LIMIT);
+        requireEndedEverywhere();
+
+        ensemble.kill(ensemble.sids());
+        ensemble.replace(
+                3, System.getProperty("paddock.release") == null ? Installation.apache() : Installation.release());
+        ensemble.startLedByTheThird(LIMIT);
+        assertThat(ensemble.leader()).isEqualTo(3);
+        RawClient.session(ensemble.server(1).port()).close();
+        assertThat(ensemble.server(1).ask("peer")).contains("Recovery state: ended");
+
+        ensemble.server(3).kill();
+        ensemble.replace(3, Installation.paddock());
+        ensemble.start(LIMIT);
+        requireEndedEverywhere();
+    }
+
+    private void requireEndedEverywhere() {
+        for (long sid : ensemble.sids()) {
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(ensemble.directoryOf(sid).resolve("data/version-2"))
+                            .isDirectoryContaining("glob:**/paddock.ended-*")
+                            .isDirectoryNotContaining(VOTERS_FILE));
+        }
     }
 
     private void requireRecovered(long sid) throws IOException {

@@ -1,0 +1,73 @@
+package io.paddock.server.replica.recovery;
+
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.history.RecoveryId;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What each member's last notification has said about its {@link VoterGuard}, and about its own member list. A server may hear this before it has the
+ * recovered data, and no further notification may follow.
+ *
+ * <p>Owned by the replica thread.
+ */
+final class GuardReports {
+
+    /** The state of a server's guard. */
+    enum State {
+        /** The server has no record, or runs ZooKeeper or an earlier release. */
+        UNKNOWN(""),
+        ACTIVE("#guard active\n"),
+        ENDED("#guard ended\n");
+
+        private final String comment;
+
+        State(String comment) {
+            this.comment = comment;
+        }
+
+        String toComment() {
+            return comment;
+        }
+
+        private static State find(String comments) {
+            return comments.contains(ENDED.comment) ? ENDED : comments.contains(ACTIVE.comment) ? ACTIVE : UNKNOWN;
+        }
+    }
+
+    private record Report(RecoveryId recovery, State state, Ensemble list) {}
+
+    private final TreeMap<Long, Report> bySid = new TreeMap<>();
+
+    /** Takes the configuration in a notification, with its comments. It may be null. */
+    void onHeard(long from, RecoveryId recovery, String members) {
+        bySid.remove(from);
+        try {
+            if (members != null) {
+                bySid.put(from, new Report(recovery, State.find(members), EnsembleText.read(members)));
+            }
+        } catch (MalformedRecord unreadable) {
+            // The election complains about it.
+        }
+    }
+
+    boolean isActiveAnywhere(RecoveryId recovery) {
+        return reports(recovery, State.ACTIVE).findAny().isPresent();
+    }
+
+    /** Whether a member with the voters of that list has ended the recovery. */
+    boolean hasEndedUnder(RecoveryId recovery, Ensemble list) {
+        return reports(recovery, State.ENDED).anyMatch(report -> report.list().sameVoters(list));
+    }
+
+    boolean hasVotersOf(long sid, Ensemble list) {
+        return bySid.containsKey(sid) && bySid.get(sid).list().sameVoters(list);
+    }
+
+    private Stream<Report> reports(RecoveryId recovery, State state) {
+        return bySid.values().stream()
+                .filter(report -> report.state() == state && report.recovery().isSame(recovery));
+    }
+}
