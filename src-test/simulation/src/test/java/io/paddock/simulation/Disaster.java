@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The operator's tools on simulated disks, and the clients that check their result (S17). */
 final class Disaster {
@@ -195,14 +196,15 @@ final class Disaster {
 
     /** Waits until these servers have ended the recovery, and have no record of its voters. */
     void requireEnded(Collection<SimPeer> peers) {
-        stage.simulation()
-                .expect(
-                        "L2",
-                        30_000,
-                        () -> peers.stream()
-                                .allMatch(peer -> peer.storage().hasEndedRecovery()
-                                        && !peer.storage().hasVotersFile()),
-                        "the recovery does not end");
+        Predicate<SimPeer> hasEnded =
+                peer -> peer.storage().hasEndedRecovery() && !peer.storage().hasVotersFile();
+        if (!stage.simulation().runUntil(30_000, () -> peers.stream().allMatch(hasEnded))) {
+            List<String> others = peers.stream()
+                    .filter(hasEnded.negate())
+                    .map(peer -> peer + " has " + peer.ensemble() + " and " + peer.storage().recordedVoters())
+                    .toList();
+            throw new Broken("L2", "the recovery does not end: " + others);
+        }
     }
 
     /** After a power failure during a transfer, only the files tell which snapshot a server has. */

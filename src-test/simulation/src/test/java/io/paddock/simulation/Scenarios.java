@@ -29,6 +29,7 @@ final class Scenarios {
             LateRecoveryScenarioTest.class,
             RecoveryJoinScenarioTest.class,
             RecoveredVotersScenarioTest.class,
+            RecoveryEndScenarioTest.class,
             AbandonedRecoveryScenarioTest.class,
             RestoreScenarioTest.class,
             SilenceScenarioTest.class,
