@@ -201,7 +201,8 @@ final class Disaster {
         if (!stage.simulation().runUntil(30_000, () -> peers.stream().allMatch(hasEnded))) {
             List<String> others = peers.stream()
                     .filter(hasEnded.negate())
-                    .map(peer -> peer + " has " + peer.ensemble() + " and " + peer.storage().recordedVoters())
+                    .map(peer -> peer + " has " + peer.ensemble() + " and "
+                            + peer.storage().recordedVoters())
                     .toList();
             throw new Broken("L2", "the recovery does not end: " + others);
         }

@@ -189,7 +189,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     @Test
     void aLeaderThatHasLostItsRecordKeepsTheGuard() throws IOException {
         recoverWithOneVoter();
-        stage.peer(1).crash();
+        peers.forEach(SimPeer::crash);
         delete(1, "paddock.voters-" + stage.peer(1).storage().recordedVoters().recovery());
         requireAllRecovered();
 

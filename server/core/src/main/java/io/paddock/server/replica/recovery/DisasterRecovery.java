@@ -4,12 +4,14 @@ import io.paddock.common.Zxid;
 import io.paddock.server.election.ElectionEffects;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.HistoryGuard;
@@ -133,20 +135,30 @@ public final class DisasterRecovery implements HistoryGuard {
         }
         boolean hadEnded = hasEnded();
         voters.adoptReportedEnd(effects);
-        if (!(role instanceof Leading leading)) {
-            return;
+        if (role instanceof Leading leading) {
+            voters.endIfUsualVotersServe(leading, self.sid(), effects);
+            if (hasEnded() && !hadEnded) {
+                callMembersExcept(List.of(), port);
+            }
         }
-        voters.endIfUsualVotersServe(leading, self.sid(), effects);
-        if (hasEnded() && !hadEnded) {
-            callMembersExcept(List.of(), port);
-        } else if (nowMs >= nextCallMs) {
+        if (role.serves() && nowMs >= nextCallMs) {
             nextCallMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
-            callMembersExcept(
-                    role.followership().learners().stream()
-                            .map(Followership.Standing::sid)
-                            .toList(),
-                    port);
+            if (!(role instanceof InSync learner)) {
+                callAbsentMembers(role, port);
+            } else if (voters.report() == GuardReports.State.ACTIVE) {
+                // Notifications can be lost. The leader needs this server's list, and responds if the recovery has
+                // ended.
+                port.notify(learner.leaderSid(), election.report());
+            }
         }
+    }
+
+    private void callAbsentMembers(EnsembleRole role, ElectionEffects port) {
+        callMembersExcept(
+                role.followership().learners().stream()
+                        .map(Followership.Standing::sid)
+                        .toList(),
+                port);
     }
 
     private void callMembersExcept(List<Long> present, ElectionEffects port) {
@@ -170,7 +182,11 @@ public final class DisasterRecovery implements HistoryGuard {
                 guards.onHeard(from, received.recovery(), sent.configuration());
             }
         }
-        if (received.needsResponse() && role.serves()) {
+        boolean hasMissedTheEnd = role instanceof Leading
+                && hasEnded()
+                && sent.state() != PeerState.LEADING
+                && guards.isActiveOn(from, state.id());
+        if ((received.needsResponse() && role.serves()) || hasMissedTheEnd) {
             port.notify(from, election.report());
         } else if (received.needsResponse() && fence.refuses(from)) {
             port.notify(from, fence.abstention());

@@ -5,7 +5,6 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.history.RecoveryId;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * What each member's last notification has said about its {@link VoterGuard}, and about its own member list. A server may hear this before it has the
@@ -37,7 +36,12 @@ final class GuardReports {
         }
     }
 
-    private record Report(RecoveryId recovery, State state, Ensemble list) {}
+    private record Report(RecoveryId recovery, State state, Ensemble list) {
+
+        boolean says(State wanted, RecoveryId about) {
+            return state == wanted && recovery.isSame(about);
+        }
+    }
 
     private final TreeMap<Long, Report> bySid = new TreeMap<>();
 
@@ -54,20 +58,21 @@ final class GuardReports {
     }
 
     boolean isActiveAnywhere(RecoveryId recovery) {
-        return reports(recovery, State.ACTIVE).findAny().isPresent();
+        return bySid.keySet().stream().anyMatch(sid -> isActiveOn(sid, recovery));
+    }
+
+    boolean isActiveOn(long sid, RecoveryId recovery) {
+        return bySid.containsKey(sid) && bySid.get(sid).says(State.ACTIVE, recovery);
     }
 
     /** Whether a member with the voters of that list has ended the recovery. */
     boolean hasEndedUnder(RecoveryId recovery, Ensemble list) {
-        return reports(recovery, State.ENDED).anyMatch(report -> report.list().sameVoters(list));
+        return bySid.values().stream()
+                .filter(report -> report.says(State.ENDED, recovery))
+                .anyMatch(report -> report.list().sameVoters(list));
     }
 
     boolean hasVotersOf(long sid, Ensemble list) {
         return bySid.containsKey(sid) && bySid.get(sid).list().sameVoters(list);
-    }
-
-    private Stream<Report> reports(RecoveryId recovery, State state) {
-        return bySid.values().stream()
-                .filter(report -> report.state() == state && report.recovery().isSame(recovery));
     }
 }

@@ -48,11 +48,11 @@ public final class VotersFile {
         }
     }
 
-    /** Reads the record for a server's start, and deletes a record that has outlived its recovery. */
+    /** Reads the record for a server's start, and deletes the records that have outlived the end. */
     public RecordedVoters load() throws IOException {
         RecordedVoters voters = read();
-        if (voters.hasEnded() && disk.exists(path)) {
-            write(voters);
+        if (voters.hasEnded()) {
+            deleteOutdatedFiles();
         }
         return voters;
     }
@@ -68,16 +68,20 @@ public final class VotersFile {
 
     /** A crash leaves the old or the new file. */
     public void write(RecordedVoters voters) throws IOException {
-        if (!voters.hasEnded()) {
+        if (voters.hasEnded()) {
+            TextFiles.replace(disk, end, "");
+            deleteOutdatedFiles();
+        } else {
             TextFiles.replace(disk, path, voters.text());
-            return;
         }
-        TextFiles.replace(disk, end, "");
+    }
+
+    private void deleteOutdatedFiles() throws IOException {
         for (String name : disk.list(path.getParent())) {
             if (name.startsWith(PREFIX) || (name.startsWith(ENDED) && !name.equals(ENDED + recovery))) {
                 disk.delete(path.resolveSibling(name));
+                disk.forceDirectory(path.getParent());
             }
         }
-        disk.forceDirectory(path.getParent());
     }
 }

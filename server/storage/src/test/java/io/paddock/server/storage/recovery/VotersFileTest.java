@@ -52,6 +52,7 @@ class VotersFileTest {
         assertThat(disk.durableCopy().list(Records.LOGS)).containsExactly("paddock.ended-77");
 
         file.write(VOTERS);
+        new VotersFile(disk, Records.LOGS, 76).write(new RecordedVoters(76, VOTERS.lists()));
         assertThat(file.load().hasEnded()).isTrue();
         assertThat(disk.list(Records.LOGS)).containsExactly("paddock.ended-77");
         assertThat(new VotersFile(disk, Records.LOGS, 78).read().hasEnded()).isFalse();
