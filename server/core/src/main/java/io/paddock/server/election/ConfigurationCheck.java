@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
  */
 final class ConfigurationCheck {
 
+    private final long self;
     private final Ensemble ours;
     private final String ourText;
     /** Whether members may change while servers run: then the later configuration is right, and the others will take it over. */
@@ -39,7 +40,8 @@ final class ConfigurationCheck {
     /** The last version under which ours is in force anywhere. */
     private long version;
 
-    ConfigurationCheck(Ensemble ours, String ourText, boolean changeable) {
+    ConfigurationCheck(long self, Ensemble ours, String ourText, boolean changeable) {
+        this.self = self;
         this.ours = ours;
         this.ourText = ourText;
         this.changeable = changeable;
@@ -148,7 +150,7 @@ final class ConfigurationCheck {
             if (!difference.isEmpty()) {
                 otherVersions.put(from, theirs.version());
             }
-            complaint = difference.isEmpty()
+            complaint = difference.isEmpty() || lacksOnlyThisObserver(difference)
                     ? ""
                     : difference
                             + (isApart
@@ -170,6 +172,15 @@ final class ConfigurationCheck {
         }
     }
 
+    /** A leader serves an observer that is in no list but its own, as in a trial. With reconfiguration, the observer would adopt the other list. */
+    private boolean lacksOnlyThisObserver(String difference) {
+        return !changeable && !ours.isVoter(self) && difference.equals(missing(self));
+    }
+
+    private static String missing(long sid) {
+        return "server." + sid + " is missing there";
+    }
+
     /** Who is a member, and how members reach it; where clients connect is everybody's own affair. */
     private String difference(Ensemble theirs) {
         TreeMap<Long, String> here = lines(ours);
@@ -181,7 +192,7 @@ final class ConfigurationCheck {
             String ourLine = here.get(sid);
             String theirLine = there.get(sid);
             if (theirLine == null) {
-                differences.add("server." + sid + " is missing there");
+                differences.add(missing(sid));
             } else if (ourLine == null) {
                 differences.add("server." + sid + "=" + theirLine + " is only there");
             } else if (!ourLine.equals(theirLine) && !sameButForWildcards(ours.peer(sid), theirs.peer(sid))) {

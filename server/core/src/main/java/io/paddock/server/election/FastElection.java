@@ -107,7 +107,7 @@ public final class FastElection {
         this.deciders = deciders;
         this.current = ensemble;
         this.ensembleText = ensembleText;
-        this.configurations = new ConfigurationCheck(ensemble, ensembleText, false);
+        this.configurations = new ConfigurationCheck(sid, ensemble, ensembleText, false);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class FastElection {
         current = ensemble;
         emptyVoter.configure(ensemble);
         ensembleText = EnsembleText.write(ensemble, proposed);
-        configurations = new ConfigurationCheck(ensemble, ensembleText, true);
+        configurations = new ConfigurationCheck(sid, ensemble, ensembleText, true);
     }
 
     /** This server may follow a leader with such a list, even if that list can decide without a quorum of its own list. */

@@ -129,6 +129,29 @@ class ObstaclesTest {
         assertThat(election.complaints()).isEmpty();
     }
 
+    @Test
+    void anObserverThatIsOnlyInItsOwnListComplainsOnlyOfOtherDifferences() {
+        String theirs = EnsembleText.write(ensemble(3));
+        String ours = theirs + "\nserver.253=127.0.0.1:1:2:observer";
+
+        assertThat(complaints(253, ours, theirs)).isEmpty();
+        assertThat(complaints(253, ours, theirs.replace("h3", "elsewhere")))
+                .singleElement()
+                .asString()
+                .contains("server.3=elsewhere");
+        assertThat(complaints(1, ours, theirs)).as("a voter").hasSize(1);
+        assertThat(complaints(253, ours.replace("observer", "participant"), theirs))
+                .as("a voter that is only in its own list")
+                .hasSize(1);
+    }
+
+    private static List<String> complaints(long sid, String ours, String theirs) {
+        Ensemble members = EnsembleText.read(ours);
+        FastElection election = new FastElection(sid, members, members, ours, ElectionOptions.DEFAULTS);
+        election.onNotification(2, Notification.of(PeerState.LEADING, new Vote(2, 5, 1), 1, theirs), 0, NOBODY);
+        return election.complaints();
+    }
+
     /** What server 3 finds when server 1 votes for it, and server 2 is there with that configuration. */
     private static ElectionOutcome elect(String configuration) {
         Ensemble three = ensemble(3);
