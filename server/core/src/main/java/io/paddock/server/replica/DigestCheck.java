@@ -36,6 +36,11 @@ final class DigestCheck {
     /** The difference that was told last is one from a leader of another make, which has ended nothing. */
     private boolean borne;
 
+    private long matched;
+    private long differed;
+    private long differedEarly;
+    private DigestCounts.Result latest = DigestCounts.Result.NONE;
+
     DigestCheck(Divergence world) {
         this.world = world;
     }
@@ -51,6 +56,7 @@ final class DigestCheck {
 
     /** Another tree is in use. One that recovery has made knows whether it is ahead of its log. */
     void onRestored(Tree tree) {
+        latest = DigestCounts.Result.NONE;
         if (tree.mixedUpToZxid() > 0) {
             onMixture(tree.mixedUpToZxid());
         }
@@ -72,6 +78,7 @@ final class DigestCheck {
             mixedUpToZxid = Long.MAX_VALUE;
             comparable = true;
         }
+        count(foretold.treeDigest() == treeDigest);
         if (foretold.treeDigest() == treeDigest) {
             comparable = mixedUpToZxid == Long.MAX_VALUE;
             borne = false;
@@ -83,6 +90,21 @@ final class DigestCheck {
             borne = !ofOurs;
             world.diverged(txn.zxid(), foretold.treeDigest(), treeDigest, ofOurs);
         }
+    }
+
+    private void count(boolean matches) {
+        latest = matches ? DigestCounts.Result.MATCHED : DigestCounts.Result.DIFFERED;
+        if (matches) {
+            matched++;
+        } else if (comparable || borne) {
+            differed++;
+        } else {
+            differedEarly++;
+        }
+    }
+
+    DigestCounts counts() {
+        return new DigestCounts(matched, differed, differedEarly, latest);
     }
 
     List<DigestHistory.Mark> marks() {

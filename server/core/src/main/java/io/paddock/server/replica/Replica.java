@@ -223,7 +223,8 @@ public final class Replica {
                 clients.locals().count(),
                 serving.heldRequests() + clients.pending().unsent(),
                 serving.waitingSyncs(),
-                serving.pendingRevalidations());
+                serving.pendingRevalidations(),
+                state.check().counts());
     }
 
     // Time and other servers.

@@ -21,4 +21,5 @@ public record ReplicaStatus(
         long localSessions,
         int heldRequests,
         int waitingSyncs,
-        int pendingRevalidations) {}
+        int pendingRevalidations,
+        DigestCounts digests) {}

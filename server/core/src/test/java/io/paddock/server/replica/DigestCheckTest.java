@@ -41,4 +41,35 @@ class DigestCheckTest {
 
         assertThat(diverged).hasToString(told);
     }
+
+    /** A transaction matches (=), differs (x) or has no digest (-). S is a snapshot from the leader. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            S--      | 0 | 0 | 0 | NONE
+            Sxx==-   | 2 | 0 | 2 | MATCHED
+            Sxxx     | 0 | 0 | 3 | DIFFERED
+            S=xx     | 1 | 2 | 0 | DIFFERED
+            S=xx=    | 2 | 2 | 0 | MATCHED
+            xx       | 0 | 2 | 0 | DIFFERED
+            S==S     | 2 | 0 | 0 | NONE
+            S=xSx=   | 2 | 1 | 1 | MATCHED
+            """)
+    void everyComparisonIsCountedAlsoBeforeTheFirstMatch(
+            String events, long matched, long differed, long differedEarly, DigestCounts.Result latest) {
+        DigestCheck check = new DigestCheck((zxid, expected, digest, ofOurs) -> {});
+
+        for (int zxid = 1; zxid <= events.length(); zxid++) {
+            char event = events.charAt(zxid - 1);
+            if (event == 'S') {
+                check.onRestored(new Tree(1));
+                check.onReceived();
+                continue;
+            }
+            TxnHeader header = new TxnHeader(1, 0, zxid, 1, OpCode.CREATE_SESSION);
+            TxnDigest digest = event == '-' ? null : new TxnDigest(TxnDigest.VERSION, DIGEST);
+            check.onApplied(new LoggedTxn(header, new Txn.CreateSession(1), digest), event == '=' ? DIGEST : 0);
+        }
+
+        assertThat(check.counts()).isEqualTo(new DigestCounts(matched, differed, differedEarly, latest));
+    }
 }

@@ -138,6 +138,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
             link.reject(
                     "the client sent a TLS handshake to a plaintext port; use secureClientPort, or set client.portUnification=true");
         } else if (length < 0 || (length > frameBytesMax && !mayBeLongMultiRead(length))) {
+            countTooLong();
             int multiReadMax = multiReadBytesMax();
             link.reject(
                     "invalid packet length " + length + "; expected 0 to " + frameBytesMax + " bytes (jute.maxbuffer)"
@@ -167,6 +168,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         OpCode type = OpCode.of(buffered.getInt(buffered.readerIndex() + 2 * Integer.BYTES));
         if (link.isUnused() || type == OpCode.SET_WATCHES || type == OpCode.SET_WATCHES2) {
             // A connect request has no error, and clients ignore the error of a setWatches.
+            countTooLong();
             link.reject("a request of " + length + " bytes is longer than this server can hold ("
                     + heldFrameBytesMax.getAsInt() + " bytes); give the server a larger heap");
             return false;
@@ -175,6 +177,13 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         buffered.setInt(buffered.readerIndex(), RequestHeader.BYTES);
         cutBytes = length - RequestHeader.BYTES;
         return true;
+    }
+
+    /** On an unused connection, the length is more likely the beginning of another protocol. */
+    private void countTooLong() {
+        if (!link.isUnused()) {
+            loop.meter().requestTooLong();
+        }
     }
 
     private void skipCutBody() {

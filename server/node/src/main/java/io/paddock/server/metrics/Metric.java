@@ -76,6 +76,16 @@ public enum Metric {
     OP_COUNT_CREATE_SESSION(Kind.COUNTER),
     /** {@code closeSession} requests. From ZooKeeper 3.10. */
     OP_COUNT_CLOSE_SESSION(Kind.COUNTER),
+    /** Requests that failed with an ordinary error, such as {@code NoNode} or {@code BadVersion}. Paddock only. */
+    OP_COUNT_FAILED(Kind.COUNTER),
+    /** Requests refused for lack of authentication or permission. Paddock only. */
+    OP_COUNT_UNAUTHORIZED(Kind.COUNTER),
+    /** Requests refused with {@code Unimplemented}. Paddock only. */
+    OP_COUNT_UNIMPLEMENTED(Kind.COUNTER),
+    /** Requests refused with any other error, for example because of a quota or a bad argument. Paddock only. */
+    OP_COUNT_REFUSED_OTHER(Kind.COUNTER),
+    /** Requests above the size limit that closed their connection. They are not in {@code op_count_total}. Paddock only. */
+    OP_COUNT_TOO_LONG(Kind.COUNTER),
     /** Latency of reads in ms. */
     READLATENCY(Kind.DETAILED),
     /** Latency of writes in ms. */
@@ -149,6 +159,14 @@ public enum Metric {
     QUOTA_EXCEEDED_ERROR_PER_NAMESPACE(Kind.COUNTER_BY_KEY),
     /** Transactions after which the tree's digest differed from the expected digest. */
     DIGEST_MISMATCHES_COUNT(Kind.COUNTER),
+    /** Transactions since the start whose digest matched the tree. Paddock only. */
+    TREE_DIGESTS_MATCHED(Kind.GAUGE),
+    /** Transactions since the start whose digest differed, except those in {@code tree_digests_differed_early}. Paddock only. */
+    TREE_DIGESTS_DIFFERED(Kind.GAUGE),
+    /** Transactions whose digest differed between a snapshot and the first match. That is normal if a match follows. Paddock only. */
+    TREE_DIGESTS_DIFFERED_EARLY(Kind.GAUGE),
+    /** 1 if the latest digest matched, -1 if it differed, and 0 if none was compared since the tree was loaded. Paddock only. */
+    TREE_DIGEST_RESULT(Kind.GAUGE),
 
     // ### Space metrics
     // These metrics show the use of the <a href="docs/operations/limits.md">space limits</a>. The disk metrics have the

@@ -47,6 +47,12 @@ public interface ShardMeter {
      */
     default void served(Request request, int replyBytes, long nowNanos) {}
 
+    /** A request has failed with this error code, which is not 0. */
+    default void failed(int err) {}
+
+    /** A client's connection was closed, because its request is longer than the server accepts. */
+    default void requestTooLong() {}
+
     /** A reply of that many bytes told what there is at that path. */
     default void read(Path path, int bytes) {}
 

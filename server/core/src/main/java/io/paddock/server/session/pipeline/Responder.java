@@ -31,6 +31,7 @@ import io.paddock.server.session.notify.WatchRequests;
 import io.paddock.server.tree.Slice;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeView;
+import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteResults;
 import java.util.List;
 
@@ -127,12 +128,29 @@ public final class Responder {
         if (answer.outcome().err() == 0) {
             frameLimit.onWritten(write);
         }
+        countError(firstError(answer.outcome()));
         onResponded(write, out.size() - start - Integer.BYTES, answer.zxid());
         if (answer.outcome().err() == ErrorCode.UNIMPLEMENTED.code()
                 && write.body() != null
                 && write.body().usesKeeperExtension()) {
             outbox.closeAfterFlush(
                     write.connection()); // The leader has changed, so the client must ask for the features again.
+        }
+    }
+
+    /** A failed multi has the error in one of its parts. The parts before that one have 0. */
+    private static int firstError(Outcome outcome) {
+        int err = outcome.err();
+        List<Outcome> parts = outcome.parts();
+        for (int i = 0; err == 0 && parts != null && i < parts.size(); i++) {
+            err = parts.get(i).err();
+        }
+        return err;
+    }
+
+    private void countError(int err) {
+        if (err != 0) {
+            meter.failed(err);
         }
     }
 
@@ -265,6 +283,7 @@ public final class Responder {
         if (err == ErrorCode.OK && path != null) {
             meter.read(path, Integer.BYTES + bytes);
         }
+        countError(sasl ? decision.err().code() : err.code());
         onResponded(request, bytes, zxid);
         if ((sasl || request.type() == OpCode.AUTH) && decision.err() == ErrorCode.OK) {
             watches.onAuthenticated(request, out);

@@ -94,6 +94,16 @@ final class LoopMeter implements ShardMeter {
     }
 
     @Override
+    public void failed(int err) {
+        OperationCounts.countError(counters, err);
+    }
+
+    @Override
+    public void requestTooLong() {
+        counters.increment(Metric.OP_COUNT_TOO_LONG);
+    }
+
+    @Override
     public void served(Request request, int replyBytes, long nowNanos) {
         activity.served(request, replyBytes, nowNanos);
     }

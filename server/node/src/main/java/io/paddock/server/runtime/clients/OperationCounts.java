@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.clients;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
@@ -15,6 +16,21 @@ final class OperationCounts {
         if (metric != null) {
             counters.increment(metric);
         }
+    }
+
+    static void countError(Counters counters, int err) {
+        ErrorCode known = ErrorCode.of(err); // A ZooKeeper leader may send a code that Paddock does not know.
+        counters.increment(known == null ? Metric.OP_COUNT_REFUSED_OTHER : metricOf(known));
+    }
+
+    private static Metric metricOf(ErrorCode error) {
+        return switch (error) {
+            case NO_NODE, NODE_EXISTS, BAD_VERSION, NOT_EMPTY, NO_CHILDREN_FOR_EPHEMERALS, NO_WATCHER ->
+                Metric.OP_COUNT_FAILED;
+            case NO_AUTH, AUTH_FAILED, SESSION_CLOSED_REQUIRE_SASL_AUTH -> Metric.OP_COUNT_UNAUTHORIZED;
+            case UNIMPLEMENTED -> Metric.OP_COUNT_UNIMPLEMENTED;
+            default -> Metric.OP_COUNT_REFUSED_OTHER;
+        };
     }
 
     /** Returns null for an operation that counts only in the total. */

@@ -53,6 +53,20 @@ final class Gauges {
         metrics.gauge(Metric.LOCAL_SESSIONS, replica, ReplicaStatus::localSessions);
         metrics.gauge(Metric.LEADER_HELD_REQUESTS, replica, ReplicaStatus::heldRequests);
         metrics.gauge(Metric.WAITING_SYNCS, replica, ReplicaStatus::waitingSyncs);
+        metrics.gauge(
+                Metric.TREE_DIGESTS_MATCHED, replica, status -> status.digests().matched());
+        metrics.gauge(
+                Metric.TREE_DIGESTS_DIFFERED,
+                replica,
+                status -> status.digests().differed());
+        metrics.gauge(
+                Metric.TREE_DIGESTS_DIFFERED_EARLY,
+                replica,
+                status -> status.digests().differedEarly());
+        metrics.gauge(
+                Metric.TREE_DIGEST_RESULT,
+                replica,
+                status -> status.digests().latest().value());
         BusyShare replicaShare = new BusyShare(() -> server.replicaThread().busyNanos());
         BusyShare log = new BusyShare(() -> server.database().logThread().busyNanos());
         metrics.gauge(Metric.REPLICA_BUSY_SHARE, replicaShare::now);
