@@ -284,7 +284,7 @@ STEPS = [
             f"zookeeper-{each}",
             f"src-test/cluster/zookeeper-versions {each}",
             CLUSTER,
-            ("VersionMatrixTest", "VersionTrapsTest", "MultiReadKeysTest"),
+            ("VersionMatrixTest", "VersionTrapsTest", "MultiReadKeysTest", "TrialTest"),
             skips=() if each.startswith("3.5.") else (ONLY_WITHOUT_DIGESTS,),
         )
         for each in ZOOKEEPER_VERSIONS

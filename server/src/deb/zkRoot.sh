@@ -96,6 +96,7 @@ require_root_only_data() {
 # yet, so this checks every one that could be such a path.
 check_command() {
   local config=$ZOOCFG directory=paddock-ensemble argument previous='' id
+  [ "$1" != trial ] || directory=paddock-trial
   for argument in "${@:2}"; do
     [[ $argument != --configfile=* && $argument != --directory=* ]] || previous=${argument%%=*} argument=${argument#*=}
     [ "$1:$previous" != init:--configfile ] || config=$argument
@@ -110,6 +111,7 @@ check_command() {
         check_config_and_data "$directory/server$id/zoo.cfg"
       done
       ;;
+    trial:init) reserve_for_root directory "$directory" ;;
     init:* | recover:* | backup:restore | member:begin | member:join | member:leave) check_config_and_data "$config" ;;
     purge:*) require_root_only "$config" ;;
     backup:take)

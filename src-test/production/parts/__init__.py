@@ -21,6 +21,7 @@ PARTS: list[Part] = [
     Part("member", membership.join_and_leave, ("member",)),
     Part("standalone", membership.standalone, ("init", "run", "start", "stop")),
     Part("demo", membership.demo, ("demo",)),
+    Part("trial", membership.trial, ("trial",), modes=("tls",)),
     Part("heap-full", space.heap_full, ("snapshot",), "heap-full", fails_requests=True),
     Part("disk-full", space.disk_full, ("purge", "restart"), "disk-full", fails_requests=True),
     Part("corrupt-data", corruption.corrupt_data, ("inspect", "log"), "corrupt-data"),

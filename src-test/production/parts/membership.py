@@ -1,4 +1,4 @@
-"""New servers: on the spare host zk4, and in the demo."""
+"""New servers: on the spare host zk4, in a trial, and in the demo."""
 
 import manual
 from parts.health import HEALTHY
@@ -43,6 +43,22 @@ def standalone(ensemble: Ensemble) -> None:
     wait_until(lambda: ensemble.role("zk4") == "leader", "the server leads an ensemble of one")
     ensemble.shell("get /standalone", via="zk4").has("kept")
     host.run(f"bin/paddock stop; {RESET}")
+
+
+def trial(ensemble: Ensemble) -> None:
+    """These members run Paddock, which admits only a member's certificate. So the trial shares a member's host. TrialTest covers ZooKeeper."""
+    host = ensemble["zk3"]
+
+    def step(containing: str) -> str:
+        return "cd /tmp; " + manual.block("start/trial.md", containing).replace(":2181", f":{ensemble.security.port}")
+
+    host.run(manual.adapt(step("> member.cfg"), {"ssh zk1.example.com": "eval", "/opt/zookeeper": "/opt/paddock"}))
+    host.run(step("trial init")).has("observer 253", "clientAuth=need").lacks("Plaintext")
+    host.run(step('paddock-trial" start'))
+    wait_until(lambda: host.succeeds(step("trial report")), "the report finds no problem")
+    host.run(step("trial report"), codes=(0, 3)).has("^VERIFIED")
+    ensemble.paddock("status").has(HEALTHY)
+    host.run(step("rm -r paddock-trial"))
 
 
 def demo(ensemble: Ensemble) -> None:

@@ -133,7 +133,7 @@ public final class OrderedWriter implements AutoCloseable {
         return client.session().orElseThrow().server().getPort();
     }
 
-    int reconnects() {
+    public int reconnects() {
         return connections.get() - 1;
     }
 

@@ -18,11 +18,12 @@ final class Help {
             new Group(List.of("start", "stop", "restart", "run"), "Control this server; run stays in the foreground"),
             new Group(List.of("sessions", "session"), "List the clients, or show why one session ended"),
             new Group(List.of("drain", "undrain"), "Move all clients away for maintenance, or accept them again"),
+            new Group(List.of("demo", "trial"), "Run three local servers, or observe a ZooKeeper ensemble"),
             new Group(List.of("log", "snapshot"), "Print, repair or compare data files"));
 
     /** The only commands that a typo may suggest. The others delete data, or take a server or its clients out of service. */
     private static final String HARMLESS_COMMANDS =
-            "status|access|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|completion"
+            "status|access|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|trial|report|completion"
                     + "|member|backup|take|list|verify|export|log|snapshot|dump|summary|compare";
 
     private static final String DESTRUCTIVE_OPTIONS =

@@ -21,6 +21,7 @@ import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.command.trial.TrialCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -60,6 +61,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PurgeCommand.class,
             InitCommand.class,
             DemoCommand.class,
+            TrialCommand.class,
         })
 public final class PaddockMain {
 

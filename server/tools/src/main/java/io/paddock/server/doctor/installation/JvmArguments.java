@@ -19,7 +19,7 @@ public final class JvmArguments {
     private JvmArguments() {}
 
     /** The scripts split their variables at white space, and give quotes no meaning. */
-    static List<String> split(String text) {
+    public static List<String> split(String text) {
         return WORD.matcher(text).results().map(MatchResult::group).toList();
     }
 
@@ -75,7 +75,7 @@ public final class JvmArguments {
     }
 
     /** Whether the JVM would read more arguments from a file. */
-    static boolean namesFile(String argument) {
+    public static boolean namesFile(String argument) {
         return argument.startsWith("@") || argument.startsWith(OPTIONS_FILE);
     }
 

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The JVM that {@code zkServer.sh} would start with a configuration directory: its flags, system properties, heap and class path. */
-final class ServerJvm {
+public final class ServerJvm {
 
     static final String JMX = "com.sun.management.jmxremote.";
 
@@ -99,7 +99,7 @@ final class ServerJvm {
         }
     }
 
-    static String text(Path file) throws IOException {
+    public static String text(Path file) throws IOException {
         try {
             return TextFile.read(file, StandardCharsets.UTF_8);
         } catch (TextFile.WrongEncoding e) {
@@ -179,7 +179,7 @@ final class ServerJvm {
         return heapBytes(flags);
     }
 
-    static long heapBytes(List<String> flags) {
+    public static long heapBytes(List<String> flags) {
         long bytes = 0;
         for (String flag : flags) {
             Matcher heap = HEAP.matcher(flag);

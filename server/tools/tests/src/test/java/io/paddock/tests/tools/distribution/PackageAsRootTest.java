@@ -72,6 +72,7 @@ class PackageAsRootTest extends WithOneServer {
                 "ln -s ../lib one/data; zkMember.sh --config one leave",
                 "rm \"$0/bin/zkRoot.sh\"; paddock status",
                 "zkEnsemble.sh status --directory=lib/demo",
+                "paddock --config one trial init a b --directory lib/trial",
                 "mkdir -p demo; cp -a etc demo/server2; zkEnsemble.sh --directory demo status",
                 "paddock --config one init --configfile=etc/zoo.cfg",
                 "ZOOCFG=etc/zoo.cfg zkCleanup.sh --config one -n 3",

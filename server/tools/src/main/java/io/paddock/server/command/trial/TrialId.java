@@ -1,0 +1,47 @@
+package io.paddock.server.command.trial;
+
+import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.io.IOException;
+
+/** Chooses the observer's server ID. The ID's lowest byte is the first byte of its session IDs, so no member may share that byte. */
+final class TrialId {
+
+    /** Session IDs that begin with 255 mark containers and TTL znodes, and some ZooKeeper releases also reserve 254. */
+    private static final int MAX = 253;
+
+    /** Leaves IDs for members that join during the trial. */
+    private static final int DISTANCE_MIN = 16;
+
+    private TrialId() {}
+
+    /** Prefers a high ID, because a voter with a higher ID has to connect to the observer. */
+    static long choose(Ensemble members) throws IOException {
+        for (long id = MAX; id > 0; id--) {
+            if (nearMember(members, id, DISTANCE_MIN) == null) {
+                return id;
+            }
+        }
+        throw new IOException("No ID from 1 to " + MAX + " is far from the IDs of all members. Choose one with --id.");
+    }
+
+    static long check(long id, Ensemble members) {
+        if (id < 1 || id > MAX) {
+            throw new UsageError("--id needs a number from 1 to " + MAX + ", found " + id + ".");
+        }
+        Peer same = nearMember(members, id, 1);
+        if (same != null) {
+            throw new UsageError("With --id " + id + ", the observer would create the same session IDs as server "
+                    + same.sid() + ". Choose another ID.");
+        }
+        return id;
+    }
+
+    private static Peer nearMember(Ensemble members, long id, int distance) {
+        return members.peers().stream()
+                .filter(peer -> Math.abs((peer.sid() & 0xff) - id) < distance)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,194 @@
+package io.paddock.server.command.trial;
+
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.status.ZooKeeperVersion;
+import io.paddock.server.admin.verdict.Lag;
+import io.paddock.server.command.terminal.Exit;
+import io.paddock.server.doctor.checks.HeapNeed;
+import io.paddock.server.journal.Durations;
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.remote.Status;
+import io.paddock.server.replica.DigestCounts;
+import io.paddock.server.space.SizeText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Judges a trial by the observer's metrics. It says {@code VERIFIED} only if the latest digest has matched. Used by one thread. */
+final class TrialReport {
+
+    /** These refusals have a response, so they are a part of {@link Metric#OP_COUNT_TOTAL}. */
+    private static final List<Metric> REFUSALS =
+            List.of(Metric.OP_COUNT_UNAUTHORIZED, Metric.OP_COUNT_UNIMPLEMENTED, Metric.OP_COUNT_REFUSED_OTHER);
+
+    /** These refusals close the connection without a response. */
+    private static final List<Metric> CLOSINGS = List.of(
+            Metric.OP_COUNT_TOO_LONG,
+            Metric.CONNECTION_REJECTED,
+            Metric.UNSUCCESSFUL_HANDSHAKE,
+            Metric.LARGE_REQUESTS_REJECTED,
+            Metric.CLIENT_STATE_CONNECTIONS_CLOSED);
+
+    private final Status observer;
+    private final Lag<Status> lag;
+    private final String mntr;
+    private final List<String> rows = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final String verdict;
+    private Exit exit = Exit.OK;
+
+    /** @param lag null if no member has responded */
+    TrialReport(Status observer, Lag<Status> lag, String mntr) throws IOException {
+        this.observer = observer;
+        this.lag = lag != null && lag.leader().isServing() ? lag : null;
+        this.mntr = mntr;
+        if (!mntr.contains("\nzk_" + name(Metric.TREE_DIGEST_RESULT) + "\t")) {
+            throw new IOException("The server at " + observer.server()
+                    + " has sent no digest metrics. It has just lost its leader, or it is not the trial's observer.");
+        }
+        addObserver();
+        addDigests();
+        addLag();
+        addHeap();
+        addRequests();
+        verdict = judge();
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(rows);
+        lines.add("");
+        lines.add(verdict);
+        warnings.forEach(warning -> lines.add("- " + warning));
+        return lines;
+    }
+
+    Exit exit() {
+        return exit == Exit.OK && !warnings.isEmpty() ? Exit.WARNING : exit;
+    }
+
+    private String judge() {
+        long latest = StatusParser.metric(name(Metric.TREE_DIGEST_RESULT), mntr);
+        boolean sendsDigests = lag == null
+                || lag.leader().version().map(ZooKeeperVersion::hasDigests).orElse(true);
+        if (latest == DigestCounts.Result.DIFFERED.value()
+                && (hasCaughtUp() || metric(Metric.TREE_DIGESTS_DIFFERED) > 0)) {
+            exit = Exit.CRITICAL;
+            warnings.add(
+                    0,
+                    "Run paddock doctor on the ensemble to compare its members. If they agree, please report this as a bug.");
+            return "NOT VERIFIED: The observer's tree differs from the leader's latest digest.";
+        }
+        if (latest == DigestCounts.Result.MATCHED.value() && sendsDigests) {
+            return "VERIFIED: The observer's tree matched the leader's latest digest. Digests do not cover ACLs.";
+        }
+        exit = Exit.WARNING;
+        if (!sendsDigests) {
+            return "NOT VERIFIED: ZooKeeper 3.5 sends no digests, so the trees were not compared.";
+        }
+        return latest == DigestCounts.Result.DIFFERED.value()
+                ? "NOT VERIFIED: No digest has matched since the last snapshot. Repeat the report when the observer has caught up."
+                : "NOT VERIFIED: No digest has arrived since the tree was loaded. That needs a write, and digest.enabled=true on the leader.";
+    }
+
+    private void addObserver() {
+        long joins = Math.max(0, StatusParser.metric("cnt_" + name(Metric.OBSERVER_SYNC_TIME), mntr));
+        row(
+                "Observer",
+                observer.server() + ", up for " + Durations.text(metric(Metric.UPTIME)) + ", synchronized " + joins
+                        + (joins == 1 ? " time" : " times"));
+        if (observer.mode() != Mode.OBSERVER) {
+            warnings.add("The server runs as " + observer.mode().text()
+                    + ", not as an observer. Stop it, and restore reconfigEnabled=false and its server line.");
+        }
+    }
+
+    private void addDigests() {
+        long matched = metric(Metric.TREE_DIGESTS_MATCHED);
+        long differed = metric(Metric.TREE_DIGESTS_DIFFERED);
+        long early = metric(Metric.TREE_DIGESTS_DIFFERED_EARLY);
+        row(
+                "Digests",
+                (matched + differed + early) + " transactions compared: " + matched + " matched, " + differed
+                        + " mismatched, " + early + " differed before a first match");
+        if (differed > 0) {
+            warnings.add("The trees differed after " + differed
+                    + " transactions. The observer's log names the first, under \"Digests differ\".");
+        }
+    }
+
+    private boolean hasCaughtUp() {
+        return lag != null && lag.stuck().isEmpty();
+    }
+
+    private void addLag() {
+        if (lag == null) {
+            row("Lag", "unknown");
+            warnings.add("No member has responded, so the lag is unknown. A TLS port needs --client-configuration.");
+            return;
+        }
+        Status now = lag.learners().isEmpty() ? observer : lag.learners().get(0);
+        row(
+                "Lag",
+                (now.isServing() ? lag.of(now.zxid()) + " transactions" : "unknown") + " behind "
+                        + lag.leader().server());
+        if (!hasCaughtUp()) {
+            warnings.add(
+                    "The observer is more than " + Lag.CATCH_UP.toSeconds()
+                            + " s behind. ZooKeeper queues the backlog in its heap without a limit, so stop the trial if the lag grows.");
+        }
+    }
+
+    private void addHeap() {
+        long treeBytes = metric(Metric.TREE_BYTES);
+        long neededMb = HeapNeed.megabytes(treeBytes, 1);
+        long heapMb = metric(Metric.HEAP_LIMIT_BYTES) >> 20;
+        row(
+                "Heap",
+                metric(Metric.ZNODE_COUNT) + " znodes take " + SizeText.of(treeBytes) + " and need a heap of "
+                        + neededMb + " MB; the observer has " + heapMb + " MB");
+        if (heapMb < neededMb) {
+            warnings.add("The heap is too small for this tree. Set ZK_SERVER_HEAP=" + neededMb
+                    + " or more. See docs/deploy/sizing.md.");
+        }
+    }
+
+    private void addRequests() {
+        long sessions = metric(Metric.OP_COUNT_CREATE_SESSION);
+        long served = metric(Metric.OP_COUNT_TOTAL)
+                - metric(Metric.OP_COUNT_PING)
+                - sessions
+                - REFUSALS.stream().mapToLong(this::metric).sum();
+        row(
+                "Served",
+                served <= 0
+                        ? "no requests, so this trial says nothing about your clients"
+                        : served + " requests, " + sessions + (sessions == 1 ? " new session; " : " new sessions; ")
+                                + metric(Metric.OP_COUNT_FAILED) + " with an ordinary error such as NoNode");
+        String refused = Stream.concat(REFUSALS.stream(), CLOSINGS.stream())
+                .filter(metric -> metric(metric) > 0)
+                .map(metric -> metric(metric) + " " + name(metric).replace("op_count_", ""))
+                .collect(Collectors.joining(", "));
+        row("Refused", refused.isEmpty() ? "nothing" : refused);
+        if (!refused.isEmpty()) {
+            warnings.add(
+                    "Clients were refused. Check whether ZooKeeper refuses them too. docs/operations/reference.md explains these counters.");
+        }
+    }
+
+    private void row(String label, String text) {
+        rows.add(String.format("%-9s %s", label, text));
+    }
+
+    /** Returns 0 for a metric that is missing. */
+    private long metric(Metric metric) {
+        return Math.max(0, StatusParser.metric(name(metric), mntr));
+    }
+
+    private static String name(Metric metric) {
+        return metric.name().toLowerCase(Locale.ROOT);
+    }
+}
