@@ -172,7 +172,7 @@ public final class Database {
         schedule.onApplied(recovered.lastZxid());
         neededFiles = new NeededFiles(disk, directories, schedule);
         neededFiles.onRecovered(recovered);
-        snapshotThread.reportFilesTo(neededFiles::onSnapshotWritten);
+        snapshotThread.reportFilesTo(neededFiles);
         Counters counters = metrics.newCounters();
         Runnable moved = config.ensemble() == null
                 ? () -> {}

@@ -7,6 +7,7 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -58,7 +59,8 @@ public final class SnapshotThread {
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
     private Consumer<Boolean> onFinished = written -> {};
-    private Consumer<Path> onWritten = file -> {};
+    /** Null if nothing tracks them. */
+    private NeededFiles neededFiles;
 
     private volatile boolean purges;
     /** Null if a purge keeps only the configured number of snapshots. */
@@ -113,9 +115,9 @@ public final class SnapshotThread {
         onFinished = listener;
     }
 
-    /** The listener learns of every snapshot that was written, before any purge. Call before the first one. */
-    void reportFilesTo(Consumer<Path> listener) {
-        onWritten = listener;
+    /** Reports every snapshot that was written, before any purge. Call before the first one. */
+    void reportFilesTo(NeededFiles tracker) {
+        neededFiles = tracker;
     }
 
     /** Snapshots that nobody waits for give way to the log while that is true. To be called before the first one. */
@@ -212,7 +214,9 @@ public final class SnapshotThread {
                 };
                 SnapshotThrottle pace = new SnapshotThrottle(givesWay, LockSupport::parkNanos);
                 file = writer.writePaced(image, pace);
-                onWritten.accept(file);
+                if (neededFiles != null) {
+                    neededFiles.onSnapshotWritten(file);
+                }
                 if (purges) {
                     retention.onWritten(file);
                 }
@@ -229,21 +233,28 @@ public final class SnapshotThread {
             return null;
         } catch (TreeCapture.Outgrown e) {
             LOG.warn(
-                    "Snapshot {} was aborted: {}. No data is lost, because the transaction log is"
-                            + " complete. The server retries later. Give this server a heap of"
+                    "Snapshot {} was aborted: {}. {}. The server retries later. Give this server a heap of"
                             + " three times its data size (ZK_SERVER_HEAP).",
                     Zxid.toHex(image.zxid()),
-                    e.getMessage());
+                    e.getMessage(),
+                    consequence());
             return null;
         } catch (IOException e) {
             LOG.warn(
-                    "Cannot write snapshot 0x{}: {}. No data is lost, because the transaction log is"
-                            + " complete. The server retries later. Check whether the disk of"
+                    "Cannot write snapshot 0x{}: {}. {}. The server retries later. Check whether the disk of"
                             + " dataDir is full or failing.",
                     Long.toHexString(image.zxid()),
-                    e.getMessage());
+                    e.getMessage(),
+                    consequence());
             return null;
         }
+    }
+
+    private String consequence() {
+        String missing = neededFiles == null ? null : neededFiles.firstMissing();
+        return missing == null
+                ? "No data is lost, because the transaction log is complete"
+                : "Keep this server running, because its next start would need the deleted file " + missing;
     }
 
     /** Checked after every piece too: a change of the history waits for the files, and a large snapshot would hold them for minutes. */

@@ -197,12 +197,13 @@ public final class SnapshotSchedule {
      * @param missing whether one of the files has vanished
      */
     public synchronized void onNeededFiles(int logs, long snapshotZxid, boolean missing) {
-        if (missing && !filesMissing) {
-            retryNow();
-        }
+        boolean vanished = missing && !filesMissing;
         neededLogs = logs;
         wantedZxid = snapshotZxid;
         filesMissing = missing;
+        if (vanished) {
+            retryNow();
+        }
     }
 
     /** Ends the delay after a failed snapshot. */
@@ -210,6 +211,7 @@ public final class SnapshotSchedule {
         owed |= failed;
         failed = false;
         retryAtMs = UNSET;
+        takeIfOwed();
     }
 
     /** Whether a snapshot is in progress or about to begin, if one is needed. Otherwise a leader or a retry must come first. */

@@ -36,6 +36,7 @@ class DeletedFileTest {
             Files.delete(data.resolve("log.1"));
 
             server.awaitLog(LIMIT, "Another program has deleted", "log.1", "Cannot write snapshot");
+            assertThat(server.log()).contains("Keep this server running").doesNotContain("No data is lost");
             assertThat(run("status", server))
                     .contains("cannot restart with its data, because log.1 was deleted")
                     .doesNotContain("HEALTHY");
