@@ -368,7 +368,9 @@ is_server_flag() {
       [[ $path == */* ]] || path=./$path
       if [[ $path =~ ^[.]/(stdout|stderr)?$ ]]; then [ "$1" = probe ]; else [[ -e $path || ! -w ${path%/*}/ ]]; fi
       ;;
-    -Xbootclasspath*) false ;;
+    # Any JVM on this host may need these to start: beside an obsolete flag, on some CPUs and kernels, or under ulimit -v.
+    -XX:+IgnoreUnrecognizedVMOptions | -XX:UseSVE=* | -XX:UseAVX=* | -XX:-UseContainerSupport | -XX:-UsePerfData) false ;;
+    -XX:CompressedClassSpaceSize=* | -XX:ReservedCodeCacheSize=* | -Xbootclasspath*) false ;;
     -X* | -agent* | -javaagent:* | -verbose* | @*) [ "$1" = probe ] ;;
     *) false ;;
   esac

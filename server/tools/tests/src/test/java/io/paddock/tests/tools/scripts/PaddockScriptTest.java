@@ -129,6 +129,13 @@ class PaddockScriptTest {
     }
 
     @Test
+    void aProbeKeepsTheFlagThatExcusesAnObsoleteFlag() throws IOException {
+        Map<String, String> environment = Map.of("JVMFLAGS", "-XX:+IgnoreUnrecognizedVMOptions -d64 -Xms8g");
+        Outcome version = paddock.run(environment, paddock.script("zkServer.sh"), "version");
+        assertThat(version.out()).as("%s", version).startsWith("Apache ZooKeeper, version ");
+    }
+
+    @Test
     void theShellRunsWithAnInitialHeapInAFileOfOptions() throws IOException {
         Path options = Files.writeString(folder.resolve("options"), "-Xms2g\n");
         Outcome help = paddock.run(Map.of("JVMFLAGS", "@" + options), paddock.script("zkCli.sh"), "--help");
