@@ -102,11 +102,15 @@ record DataDirectory(Path path) {
         }
         return entries.stream()
                 .sorted(Comparator.comparing(Entry::modified)
-                        .thenComparing(entry -> entry.file().toString().length())
-                        .thenComparing(Entry::file)
+                        .thenComparingLong(entry -> zxid(entry.file()))
                         .reversed())
                 .map(Entry::file)
                 .toList();
+    }
+
+    /** Returns the zxid in the name of a log or a snapshot. */
+    static long zxid(Path file) {
+        return Long.parseLong(file.getFileName().toString().split("\\.", -1)[1], 16);
     }
 
     static boolean isCompleteSnapshot(Path file) throws IOException {

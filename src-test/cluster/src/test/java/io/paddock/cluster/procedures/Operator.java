@@ -275,14 +275,14 @@ final class Operator implements AutoCloseable {
         DataDirectory files = files(number);
         update(1); // The first write after a start begins a log, but no snapshot.
         List<Path> logs = FileTree.list(files.path(), LOGS);
-        List<Path> snapshots = FileTree.list(files.path(), SNAPSHOTS);
+        long zxid = FourLetterWord.zxid(hosts.get(number).server().port());
         Eventually.eventually(LIMIT, () -> {
             update(50);
             assertThat(FileTree.list(files.path(), LOGS)).isNotEqualTo(logs);
         });
         Eventually.eventually(LIMIT, () -> {
             Path newest = files.newest(SNAPSHOTS);
-            assertThat(snapshots).doesNotContain(newest);
+            assertThat(DataDirectory.zxid(newest)).as("the zxid of %s", newest).isGreaterThan(zxid);
             assertThat(DataDirectory.isCompleteSnapshot(newest)).isTrue();
         });
     }
