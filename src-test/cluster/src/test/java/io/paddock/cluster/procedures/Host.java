@@ -56,9 +56,6 @@ final class Host {
 
     /** Writes {@code myid}, and returns a stopped server with the present configuration. */
     ServerProcess configure() throws IOException {
-        if (isRunning()) {
-            throw new IllegalStateException(this + " is still running");
-        }
         ServerSetup setup = ServerSetup.of(product, directory)
                 .jvm("-Xmx" + heapMegabytes + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-ea:io.paddock...")
                 .config("tickTime", "500")
@@ -69,18 +66,22 @@ final class Host {
                 .myid(id);
         settings.forEach(setup::config);
         members.forEach(setup::config);
-        process = setup.prepared();
-        process.usePort(ports.get(0));
-        return process;
+        ServerProcess server = setup.prepared();
+        server.usePort(ports.get(0));
+        return server;
     }
 
-    /** The server of the latest {@link #configure}. */
+    /** The server of the latest {@link #start}. */
     ServerProcess server() {
         return process;
     }
 
     void start() throws IOException {
-        configure().begin();
+        if (started) {
+            throw new IllegalStateException(this + " was not stopped");
+        }
+        process = configure();
+        process.begin();
         started = true;
     }
 

@@ -47,7 +47,13 @@ final class MembershipChanges {
         op.write();
         op.setMembers(1, 2, 3, 4, 5);
         op.launch(4, 5);
-        op.restart(op.leaderLast(1, 2, 3));
+        int[] order = op.leaderLast(1, 2, 3);
+        if (op.startIsRefused(Refusal.SEPARATE_QUORUMS, order[0])) {
+            op.stopAll();
+            op.start(1, 2, 3, 4, 5);
+        } else {
+            op.restart(order[1], order[2]);
+        }
         op.write();
     }
 

@@ -11,6 +11,7 @@ import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Program;
+import io.paddock.testsupport.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -152,24 +153,28 @@ final class Operator implements AutoCloseable {
     }
 
     /**
-     * Like {@link #start}, but Paddock may refuse if its doctor has reported that refusal beforehand.
+     * Like {@link #start}, but Paddock may refuse if its doctor has reported that refusal beforehand. A running server is stopped after the
+     * doctor's check.
      *
      * @return whether Paddock has refused. The servers are stopped then, and the procedure must follow the doctor's advice.
      */
     boolean startIsRefused(Refusal refusal, int... numbers) throws IOException {
+        List<Host> restarted = hosts(numbers).stream().filter(Host::isStarted).toList();
         if (!product.isPaddock()) {
+            stop(restarted);
             start(numbers);
             return false;
         }
         List<String> findings = new ArrayList<>();
         Map<Host, Integer> logLengths = new HashMap<>();
         for (Host host : hosts(numbers)) {
-            for (String entry : host.configure().doctorReport().split("\n(?=\\S)", -1)) {
+            ServerProcess server = host.configure();
+            for (String entry : server.doctorReport().split("\n(?=\\S)", -1)) {
                 if (entry.startsWith("WARNING [") || entry.startsWith("BLOCKER [")) {
                     findings.add(entry.replaceAll("\\s+", " "));
                 }
             }
-            logLengths.put(host, host.server().log().length());
+            logLengths.put(host, server.log().length());
         }
         Callable<Boolean> refuses = () -> {
             for (Host host : hosts(numbers)) {
@@ -179,6 +184,7 @@ final class Operator implements AutoCloseable {
             }
             return false;
         };
+        stop(restarted);
         launch(numbers);
         Callable<Boolean> allServe = () -> hosts(numbers).stream().allMatch(Operator::serves);
         if (!await(LIMIT, () -> refuses.call() || allServe.call())) {
@@ -356,7 +362,7 @@ final class Operator implements AutoCloseable {
         runJava(hosts.get(number), PURGE_CLASS, arguments);
     }
 
-    /** Runs a subcommand of {@code paddock} with the configuration of the server's latest start. */
+    /** Runs a subcommand of {@code paddock} on a host whose server has run before. */
     void runPaddock(int number, Object... arguments) throws IOException {
         runJava(hosts.get(number), "io.paddock.server.command.PaddockMain", arguments);
     }

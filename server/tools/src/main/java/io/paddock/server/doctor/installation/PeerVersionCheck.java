@@ -65,6 +65,9 @@ final class PeerVersionCheck {
         if (config.ensemble() != null && properties.getProperty(Create2Advice.KEY) == null) {
             Create2Advice.report(statuses, config.ensemble().ensemble().peers().size(), report);
         }
+        if (config.ensemble() != null) {
+            MemberListCheck.run(config.ensemble(), statuses, probe, report);
+        }
         return new OwnPort(probe, statuses.get(0));
     }
 

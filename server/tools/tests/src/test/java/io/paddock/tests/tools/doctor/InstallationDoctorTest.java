@@ -326,6 +326,22 @@ class InstallationDoctorTest {
     }
 
     @Test
+    void aListThatCouldDecideWithoutTheRunningServersIsReportedBeforeTheRestart() throws Exception {
+        try (ServerProcess server =
+                ServerSetup.of(Installation.paddock(), directory).soleVoter().start()) {
+            Path config = directory.resolve("zoo.cfg");
+            for (int id = 2; id <= 3; id++) {
+                assertThat(Diagnosis.of(config).findings()).noneMatch(finding -> finding.contains("split brain"));
+                String line = "server." + id + "=127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one() + "\n";
+                Files.writeString(config, Files.readString(config) + line);
+            }
+            eventually(() -> assertThat(Diagnosis.of(config).findings())
+                    .anyMatch(finding ->
+                            finding.matches("warning config-mismatch .*" + server.port() + ": .*split brain.*")));
+        }
+    }
+
+    @Test
     void anUnreadableLogIsABlocker() throws Exception {
         Path config = config();
         assumeThat(log().toFile().setReadable(false, false) && !Files.isReadable(log()))
