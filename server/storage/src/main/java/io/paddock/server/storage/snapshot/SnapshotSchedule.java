@@ -26,7 +26,7 @@ public final class SnapshotSchedule {
      * @param snapSizeBytes bytes between two decisions; 0 or less for no limit
      * @param countIsSet whether the operator has set {@code snapCount}, which then causes a snapshot whatever it costs
      * @param sizeIsSet the same for {@code snapSizeBytes}
-     * @param standalone whether a small tree gets a snapshot after every start that has replayed something
+     * @param standalone whether the tree gets a snapshot after every start that has replayed something
      * @param largeBytes a snapshot above this size is kept out of starts and failovers
      * @param settleMs a large snapshot waits for between half and all of this time after the server begins to serve
      */
@@ -161,14 +161,17 @@ public final class SnapshotSchedule {
         boolean reachesLimit = replayed >= snapCount / 2;
         boolean isSet = (options.countIsSet && reachesLimit)
                 || (options.sizeIsSet && options.snapSizeBytes > 0 && replayedBytes >= options.snapSizeBytes / 2);
-        boolean byDefault = isLarge() ? !options.countIsSet && reachesShare(1) : reachesLimit || options.standalone;
+        boolean byDefault = options.standalone || (isLarge() ? !options.countIsSet && reachesShare(1) : reachesLimit);
         demanded = unsaved && isSet;
         owed = unsaved && (isSet || byDefault);
     }
 
-    /** Operators restart a quiet ensemble to get a complete snapshot, because ZooKeeper's new leader writes one. A large one would slow the failover. */
+    /**
+     * Operators restart a quiet ensemble to get a complete snapshot, because ZooKeeper's new leader writes one. A failover is not worth a large one, so
+     * only a leader that has logged nothing since its start takes that.
+     */
     public synchronized void onLeading() {
-        owed |= unsaved && !isLarge();
+        owed |= unsaved && (!isLarge() || appendedBytes == 0);
     }
 
     /** A snapshot from a leader or an operator has replaced the history. */

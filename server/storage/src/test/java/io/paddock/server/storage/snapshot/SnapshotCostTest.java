@@ -166,12 +166,23 @@ class SnapshotCostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theLogThatAStartHasReplayedCountsTowardTheNextSnapshot(boolean standalone) {
-        Server little = new Server(options(false, false, standalone), LARGE_TREE, 1).recover(LARGE_TREE / 10);
+    void aRestartGivesACompleteSnapshotOfALargeTreeOnceTheLeaderHasSettled(boolean standalone) {
+        Server server = new Server(options(false, false, standalone), LARGE_TREE, 1).recover(MB);
+        if (!standalone) {
+            server.schedule.onLeading();
+        }
+
+        assertThat(server.serve().snapshots).isEmpty();
+        assertThat(server.settle().snapshots).hasSize(1);
+    }
+
+    @Test
+    void theLogThatAStartHasReplayedCountsTowardTheNextSnapshot() {
+        Server little = new Server(options(false, false, false), LARGE_TREE, 1).recover(LARGE_TREE / 10);
         assertThat(little.settle().snapshots).isEmpty();
         assertThat(little.write(LARGE_TREE / 9).snapshots).hasSize(1);
 
-        Server much = new Server(options(false, false, standalone), LARGE_TREE, 1).recover(LARGE_TREE / 3);
+        Server much = new Server(options(false, false, false), LARGE_TREE, 1).recover(LARGE_TREE / 3);
         assertThat(much.serve().snapshots).isEmpty();
         assertThat(much.settle().snapshots).hasSize(1);
     }
