@@ -340,6 +340,13 @@ final class Operator implements AutoCloseable {
         });
     }
 
+    void awaitEndOfRecovery() {
+        for (Host host : started()) {
+            Eventually.eventually(
+                    LIMIT, () -> assertThat(host.files().path()).isDirectoryContaining("glob:**/paddock.ended-*"));
+        }
+    }
+
     // Tools
 
     /** Runs {@code zkCleanup.sh}. ZooKeeper's jars come without scripts; its script calls {@code PurgeTxnLog} with {@code dataDir} before the arguments. */

@@ -40,6 +40,8 @@ enum Variant {
         operator.write();
         if (this == LARGE) {
             operator.awaitSnapshotAfter(operator.leader(), restart);
+        } else if (this == RECOVERED) {
+            operator.awaitEndOfRecovery();
         }
         operator.stopAll();
     }
