@@ -256,6 +256,12 @@ STEPS = [
         Step(f"old-tools-{each}", f"src-test/cluster/mixed-releases {each} ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",))
         for each in RELEASES[RELEASES.index(COMMITS["1.0.0"]) :]  # Earlier releases have no bin/paddock.
     ),
+    Step(
+        f"release-{COMMITS['1.2.0']}-recovery",  # The last release whose recoveries do not end.
+        "src-test/cluster/mixed-releases 1.2.0 'RecoverTest#aLeaderOfAnotherRelease*'",
+        (*CLUSTER, "server/tools/tests/"),
+        ("RecoverTest",),
+    ),
     Step("old-tests-self-test", "python3 src-test/api/test_verdict.py", ("src-test/api/",), jdk=None),
     *(
         Step(

@@ -8,6 +8,7 @@ import io.paddock.common.protocol.Reconfig;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.VotersFile;
+import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.history.RecoveryProgress;
 import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
@@ -211,6 +212,29 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
 
         assertThat(peers).noneMatch(peer -> peer.storage().hasVotersFile());
         assertThat(progress(1)).isEqualTo(RecoveryProgress.ENDED);
+    }
+
+    @Test
+    void anAdminRestoreNeitherEndsNorRevivesTheGuard() throws IOException {
+        for (boolean hasEnded : List.of(false, true)) {
+            start(1, 0, 1);
+            SimPeer server = stage.peer(1);
+            server.crash();
+            recover(1, List.of(1L)); // Its usual voters are unknown, so it does not end by itself.
+            requireAllRecovered();
+            assertThat(hasEnded && end(1)).isEqualTo(hasEnded);
+            requireAllRecovered();
+            RecordedVoters before = server.storage().recordedVoters();
+            Tree given = Disaster.treeOf(backup);
+
+            server.deliver(() -> server.process().restore(given));
+            stage.leaderOf(1).crash();
+            stage.boot(1);
+
+            RecordedVoters after = stage.leaderOf(1).storage().recordedVoters();
+            assertThat(after.recovery()).isNotIn(0, before.recovery());
+            assertThat(after.hasEnded()).isEqualTo(hasEnded);
+        }
     }
 
     /** Returns the recovery's fingerprint. */

@@ -31,6 +31,8 @@ class RecoverySeedsTest {
     /** The witness knows transactions by their zxids, so recoveries that cannot see each other get epochs far apart. */
     private long usedEpoch;
 
+    private boolean hasRunEndCommand;
+
     @Test
     void aRecoveredHistorySurvivesCrashesAndReturningServers() {
         runSeeds(seed -> run(seed, false));
@@ -101,6 +103,7 @@ class RecoverySeedsTest {
         lists.clear();
         lists.add(peers.get(0).ensemble());
         usedEpoch = 0;
+        hasRunEndCommand = false;
         for (long recoveries = luck.between(1, 2); recoveries > 0; recoveries--) {
             SimPeer survivor = any();
             stage.await("the survivor has data", () -> survivor.durable().zxid > 0);
@@ -112,6 +115,7 @@ class RecoverySeedsTest {
             } else {
                 recoverOn(survivor);
             }
+            endedList();
         }
         if (withMistakes && !dynamic && endedList() == null) {
             // The usual list may have the recovered voters as observers.
@@ -140,14 +144,17 @@ class RecoverySeedsTest {
 
     /** Returns the list of a server that has ended the chosen recovery, or null. */
     private Ensemble endedList() {
-        return peers.stream()
+        List<Ensemble> ended = peers.stream()
                 .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())
                 .filter(peer -> peer.isUp()
                         ? peer.replica().recovery().hasEnded()
                         : peer.storage().hasEndedRecovery())
                 .map(SimPeer::ensemble)
-                .findFirst()
-                .orElse(null);
+                .toList();
+        if (!ended.isEmpty() && !hasRunEndCommand && ended.stream().noneMatch(lists.get(0)::sameVoters)) {
+            throw new Broken("S17", "the recovery has ended by itself with " + ended + " instead of " + lists.get(0));
+        }
+        return ended.isEmpty() ? null : ended.get(0);
     }
 
     private void recoverWithMistakes(SimPeer survivor) throws IOException {
@@ -213,6 +220,7 @@ class RecoverySeedsTest {
         if (peer.serves()
                 && disaster.isRecovered(peer)
                 && peers.stream().allMatch(other -> other.ensemble().sameVoters(peer.ensemble()))) {
+            hasRunEndCommand = true;
             disaster.end(peer, false, luck.below(10));
         }
     }

@@ -22,6 +22,7 @@ import io.paddock.server.zab.Following;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -342,13 +343,14 @@ final class SimPeer implements Party {
         if (withheld != null) {
             forgetHistory();
         }
+        RecordedVoters voters = storage.loadVoters(state.tree()); // It deletes files, so the power can fail in it.
         storage.started();
         up = true;
         world.network().begun(sid);
         trace(() -> "starts with " + Zxid.toHex(state.lastZxid()) + ", epochs " + epochs.accepted() + ", "
                 + epochs.current());
         space.onStart();
-        process = new SimProcess(this, world, luck, storage, clock, ghosts, state, epochs);
+        process = new SimProcess(this, world, luck, storage, clock, ghosts, state, epochs, voters);
         process.tick();
     }
 

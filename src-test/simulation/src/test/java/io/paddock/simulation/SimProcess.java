@@ -155,7 +155,8 @@ final class SimProcess implements PeerWorld {
             SimClock clock,
             GhostLog ghosts,
             RecoveredState state,
-            EpochFiles.Epochs epochs) {
+            EpochFiles.Epochs epochs,
+            RecordedVoters voters) {
         this.peer = peer;
         this.sid = peer.sid();
         this.world = world;
@@ -176,7 +177,6 @@ final class SimProcess implements PeerWorld {
         if (state.shortened()) {
             history.withhold();
         }
-        RecordedVoters voters = storage.loadVoters(state.tree());
         JoinedRecovery joined = storage.joined();
         history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();

@@ -366,7 +366,7 @@ public final class Replica {
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
         prepareRestore(given);
-        recovery.onNewTree(given);
+        recovery.onRestoredTree(given, world);
         world.runExclusive(() -> state.adoptTree(given));
         history.restore(given.lastZxid(), world);
     }

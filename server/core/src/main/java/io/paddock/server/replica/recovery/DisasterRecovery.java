@@ -88,6 +88,13 @@ public final class DisasterRecovery implements HistoryGuard {
         state.onNewTree(RecoveryMark.recovery(tree));
     }
 
+    /** Takes an operator's snapshot, before it is written. Its mark may name another recovery, which must not end or revive the guard. */
+    public void onRestoredTree(Tree given, EnsembleEffects effects) {
+        RecordedVoters before = voters.recorded();
+        onNewTree(given);
+        voters.carryOver(before, effects);
+    }
+
     /** Marks an operator's snapshot from before the last recovery as that recovery's successor. */
     public void prepareRestore(Tree given, long epoch, long wallMs) {
         if (RecoveryMark.recoveredEpoch(given) < state.recoveredEpoch()) {

@@ -54,7 +54,7 @@ final class VoterGuard {
         stored = found;
     }
 
-    private RecordedVoters recorded() {
+    RecordedVoters recorded() {
         return stored.recovery() == state.id().fingerprint() ? stored : RecordedVoters.NONE;
     }
 
@@ -184,6 +184,13 @@ final class VoterGuard {
                 && !recorded().hasEnded()
                 && others.hasEndedUnder(state.id(), configuration.current())) {
             end(effects);
+        }
+    }
+
+    /** Keeps that record, or that end, for the recovery that the tree names now. */
+    void carryOver(RecordedVoters before, EnsembleEffects effects) {
+        if (before.recovery() != 0) {
+            record(new RecordedVoters(state.id().fingerprint(), before.lists(), before.usual(), null), effects);
         }
     }
 

@@ -72,12 +72,15 @@ public record Recoveries(List<SurveyedServer> members) {
                     + ". It ends there after a restart with the leader's member list.";
         }
         List<Long> usual = progressOf(first).usualVoters();
+        Ensemble list = first.peer().members();
+        boolean hasUsualIds = list != null && list.voters().equals(usual);
         return subject
                 + (usual.isEmpty()
                         ? ", and its usual voters are unknown. When all servers have their final member list, run paddock recover --end."
-                        : ". It ends when the usual voters " + usual
-                                + " all serve as voters. To keep other voters, run paddock recover --end.")
-                + outageOfTheWayBack(first.peer().members(), usual)
+                        : ". It ends when the usual voters " + usual + " all serve as voters"
+                                + (hasUsualIds ? ", with any groups and weights that they had" : "")
+                                + ". To keep other voters, run paddock recover --end.")
+                + outageOfTheWayBack(list, usual)
                 + " See " + WAY_BACK + ".";
     }
 

@@ -179,7 +179,7 @@ public final class QuorumRecovery {
     public Ensemble usualVoters(Ensemble configured, Ensemble members) {
         if (recorded != null && !recorded.lists().isEmpty()) {
             return recorded.usual();
-        } else if (recorded == null || isRepetition() || hasJoined) {
+        } else if (recorded == null || (previous.exists() && !recorded.hasEnded()) || hasJoined) {
             return null;
         } else if (!members.sameVoters(configured)) {
             return configured;

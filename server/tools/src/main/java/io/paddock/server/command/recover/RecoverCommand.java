@@ -162,7 +162,9 @@ public final class RecoverCommand implements Subcommand {
                 usual == null
                         ? "The usual voters are unknown. When all servers have their final member list, run paddock recover --end."
                         : "The recovery ends when the usual voters " + usual.voters()
-                                + " all serve as voters. To keep other voters, run paddock recover --end later.");
+                                + " all serve as voters"
+                                + (usual.groups().isEmpty() ? "" : ", with their groups and weights")
+                                + ". To keep other voters, run paddock recover --end later.");
         if (!isDynamic
                 && (usual == null || !usual.sameVoters(next))
                 && !next.voters().stream().allMatch(next::decidesWithout)) {

@@ -229,6 +229,9 @@ class StatusCommandTest {
                 .contains(
                         "HEALTHY", "epoch 10 is in progress", "voters [1, 2, 3] all", "one of the voters [1] restarts");
 
+        first.plays("leader", 12, member(1, 1) + unknown + "Usual voters: [1]\n");
+        assertThat(status(first)).contains("with any groups and weights");
+
         first.plays("leader", 12, member(1, 1) + unknown);
         assertThat(status(first)).contains("usual voters are unknown", "paddock recover --end");
 

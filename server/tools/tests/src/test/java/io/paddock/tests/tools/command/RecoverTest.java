@@ -151,8 +151,7 @@ class RecoverTest {
         requireEndedEverywhere();
 
         ensemble.kill(ensemble.sids());
-        ensemble.replace(
-                3, System.getProperty("paddock.release") == null ? Installation.apache() : Installation.release());
+        ensemble.replace(3, otherRelease());
         ensemble.startLedByTheThird(LIMIT);
         assertThat(ensemble.leader()).isEqualTo(3);
         RawClient.session(ensemble.server(1).port()).close();
@@ -162,6 +161,33 @@ class RecoverTest {
         ensemble.replace(3, Installation.paddock());
         ensemble.start(LIMIT);
         requireEndedEverywhere();
+    }
+
+    @Test
+    @Tag("extended")
+    void aLeaderOfAnotherReleaseDoesNotEndARecovery() throws Exception {
+        List<Long> present = List.of(1L, 3L);
+        ensemble = TestEnsemble.ofThree(directory, setup -> setup.shortLived().keepConfiguration());
+        ensemble.start(LIMIT);
+        RawClient.session(ensemble.server(3).port()).close();
+        ensemble.kill(ensemble.sids());
+        run(3, 0, "recover --voters 1,2,3 --apply");
+        for (Installation leader : List.of(Installation.paddock(), otherRelease())) {
+            ensemble.replace(3, leader);
+            ensemble.begin(present);
+            ensemble.awaitMode(3, "leader", LIMIT);
+            ensemble.awaitServing(1, LIMIT);
+            assertThat(ensemble.server(1).ask("peer")).contains("Recovery state: in progress", "voters: [1, 2, 3]");
+            ensemble.kill(present);
+        }
+
+        ensemble.replace(3, Installation.paddock());
+        ensemble.start(LIMIT);
+        requireEndedEverywhere();
+    }
+
+    private static Installation otherRelease() {
+        return System.getProperty("paddock.release") == null ? Installation.apache() : Installation.release();
     }
 
     private void requireEndedEverywhere() {
