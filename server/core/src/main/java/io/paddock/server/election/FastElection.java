@@ -336,6 +336,7 @@ public final class FastElection {
         // ZooKeeper responds to every message of a non-voter, so the two would exchange messages without a pause (H23).
         boolean isEcho = !deciders.isVoter(sid) && Heard.of(n).equals(peer.last) && nowMs - ECHO_MS < peer.lastHeardMs;
         peer.last = Heard.of(n);
+        peer.configuration = n.configuration();
         peer.lastHeardMs = nowMs;
         peer.unreachable = false;
         peer.hasNoData = theyLook ? n.vote().zxid() == -1 : peer.hasNoData;

@@ -18,6 +18,9 @@ final class PeerRecord {
     /** The last vote that arrived while this server could not count it. */
     Heard missed;
 
+    /** The configuration text of the last message. */
+    String configuration;
+
     /** Whether the last vote said that the peer has no data. */
     boolean hasNoData;
 

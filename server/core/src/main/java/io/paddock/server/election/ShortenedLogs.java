@@ -1,5 +1,8 @@
 package io.paddock.server.election;
 
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Quorums;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
@@ -39,6 +42,22 @@ public final class ShortenedLogs {
                 .filter(voter -> voter != sid)
                 .map(peers::apply)
                 .allMatch(peer -> peer.inElection != null && peer.report() == null);
+    }
+
+    /** Whether these servers are a quorum of the members that any other voter has seen proposed. Such a voter needs that quorum too. */
+    public boolean areQuorumOfProposals(Ensemble current, LongPredicate servers) {
+        return current.voters().stream()
+                .map(voter -> proposedIn(peers.apply(voter).configuration))
+                .allMatch(proposed ->
+                        proposed == null || proposed.version() <= current.version() || proposed.isQuorum(servers));
+    }
+
+    private static Ensemble proposedIn(String configuration) {
+        try {
+            return configuration == null ? null : EnsembleText.proposed(configuration);
+        } catch (MalformedRecord unreadable) {
+            return null; // The election complains about it.
+        }
     }
 
     /** Whether that voter supports an empty history in this election. Its own is then empty too. */

@@ -101,10 +101,16 @@ final class WithheldVote {
     private boolean isDueAsVoter(long nowMs) {
         if (!logs.allVotersLook(self.quorums())) {
             dueMs = NEVER;
-        } else if (dueMs == NEVER && !self.quorums().isQuorum(this::votesWithData)) {
+        } else if (dueMs == NEVER && !othersAreQuorum()) {
             dueMs = nowMs + WAIT_MS;
         }
         return nowMs >= dueMs;
+    }
+
+    /** The others may have logged a reconfig that this log lacks. */
+    private boolean othersAreQuorum() {
+        return self.quorums().isQuorum(this::votesWithData)
+                && logs.areQuorumOfProposals(self.configuration().current(), this::votesWithData);
     }
 
     private boolean votesWithData(long voter) {
