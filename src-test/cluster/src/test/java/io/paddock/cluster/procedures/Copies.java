@@ -37,8 +37,8 @@ final class Copies {
                     "hot-copy-of-the-leader-repairs-a-follower", Copies::hotCopyOfTheLeaderRepairsAFollower, FRESH),
             new Procedure("hot-copy-to-two-of-three-servers", Copies::hotCopyToTwoOfThreeServers, FRESH),
             new Procedure("one-snapshot-to-all-servers", Copies::oneSnapshotToAllServers, FRESH, LARGE, RECOVERED),
-            new Procedure(
-                    "newest-snapshot-and-log-to-all-servers", Copies::newestSnapshotAndLogToAllServers, FRESH, LARGE),
+            new Procedure("newest-snapshot-and-log-to-all-servers", Copies::newestSnapshotAndLogToAllServers, FRESH),
+            new Procedure("newest-snapshot-and-log-to-all-servers", Copies::newestFilesOfALargeTreeToAllServers, LARGE),
             new Procedure(
                     "restore-logs-and-snapshots-in-place", Copies::restoreLogsAndSnapshotsInPlace, FRESH, RECOVERED),
             new Procedure("restore-one-server-from-an-old-backup", Copies::restoreOneServerFromAnOldBackup, FRESH),
@@ -136,6 +136,20 @@ final class Copies {
 
     /** Migration guides copy the leader's newest snapshot and its newest log. */
     private static void newestSnapshotAndLogToAllServers(Operator op) throws IOException {
+        copyNewestSnapshotAndLog(op);
+        op.start(4, 5, 6);
+    }
+
+    /** A new leader puts off the snapshot of a large tree, so the copy can lack a log. */
+    private static void newestFilesOfALargeTreeToAllServers(Operator op) throws IOException {
+        DataDirectory leader = copyNewestSnapshotAndLog(op);
+        if (op.startIsRefused(Refusal.MISSING_TRANSACTIONS, 4, 5, 6)) {
+            restoreOnNewHosts(op, leader);
+        }
+    }
+
+    /** Returns the files of the old leader. */
+    private static DataDirectory copyNewestSnapshotAndLog(Operator op) throws IOException {
         op.start(2, 3);
         op.write();
         DataDirectory leader = op.files(op.leader());
@@ -145,9 +159,7 @@ final class Copies {
             op.files(host).add(leader.newest(LOGS));
         }
         op.setMembers(4, 5, 6);
-        if (op.startIsRefused(Refusal.MISSING_TRANSACTIONS, 4, 5, 6)) {
-            restoreOnNewHosts(op, leader);
-        }
+        return leader;
     }
 
     /** A restore script replaces the logs and snapshots of all servers with last night's, and leaves all other files. */

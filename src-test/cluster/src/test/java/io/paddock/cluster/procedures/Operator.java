@@ -340,6 +340,13 @@ final class Operator implements AutoCloseable {
         });
     }
 
+    /** Paddock repairs the loss of a needed file with a snapshot. That would hide a purge that is unsafe before a crash. */
+    void assertNoNeededFileWasDeleted(int... numbers) throws IOException {
+        for (Host host : hosts(numbers)) {
+            assertThat(host.server().log()).as("the log of %s", host).doesNotContain("Another program has deleted");
+        }
+    }
+
     void awaitEndOfRecovery() {
         for (Host host : started()) {
             Eventually.eventually(

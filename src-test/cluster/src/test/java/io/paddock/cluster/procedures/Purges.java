@@ -46,6 +46,7 @@ final class Purges {
             op.files(3).keepNewest(3);
             op.restart(3);
         }
+        op.assertNoNeededFileWasDeleted(3);
     }
 
     /** The same job runs on each server of an ensemble. */
@@ -58,6 +59,7 @@ final class Purges {
             op.stopAll();
         }
         op.start(2, 3);
+        op.assertNoNeededFileWasDeleted(2, 3);
     }
 
     /** The same job runs while small writes fill logs of the default length. The tree is so large that three logs are not worth a snapshot. */
@@ -73,6 +75,7 @@ final class Purges {
             op.files(3).keepNewest(3);
         }
         op.restart(3);
+        op.assertNoNeededFileWasDeleted(3);
     }
 
     /** A cron job deletes every file that has not changed for some days, including the epoch files. */
