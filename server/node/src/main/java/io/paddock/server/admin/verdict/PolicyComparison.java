@@ -8,6 +8,8 @@ import java.util.Map;
 
 /** Each server checks only its own clients, so all servers need the same access policy. */
 public final class PolicyComparison {
+    private static final String DIFFER = "The access policies differ: ";
+
     private PolicyComparison() {}
 
     /** Returns nothing if no server has a policy. Only the client port shows a server's policy. */
@@ -30,8 +32,15 @@ public final class PolicyComparison {
             }
         }
         if (serversByPolicy.size() > 1) {
-            problems.add("The access policies differ: " + String.join("; ", serversByPolicy.values()) + ".");
+            problems.add(DIFFER + String.join("; ", serversByPolicy.values()) + ".");
         }
         return serversByPolicy.isEmpty() ? List.of() : problems;
+    }
+
+    /** For callers who have not authenticated: a fingerprint lets an attacker test the passwords in the policy. Other problems stay as they are. */
+    public static String withoutFingerprints(String problem) {
+        return problem.startsWith(DIFFER)
+                ? problem.replaceAll("\\b(enforce|audit) [0-9a-f]+ on ", "one in mode $1 on ")
+                : problem;
     }
 }

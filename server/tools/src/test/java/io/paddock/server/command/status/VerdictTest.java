@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.status.Space;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.admin.verdict.PolicyComparison;
 import io.paddock.server.admin.verdict.Role;
 import io.paddock.server.admin.verdict.ServerRow;
 import io.paddock.server.admin.verdict.Verdict;
@@ -84,6 +85,24 @@ class VerdictTest {
                 .asString()
                 .contains("Name all")
                 .doesNotContain("whitelist");
+    }
+
+    @Test
+    void theConsoleCanReportDifferingPoliciesWithoutTheirFingerprints() {
+        List<String> problems =
+                PolicyComparison.problems(List.of(withPolicy(1, "enforce 5f37"), withPolicy(2, "audit e3b0")));
+
+        assertThat(problems).singleElement().asString().contains("5f37", "e3b0");
+        assertThat(PolicyComparison.withoutFingerprints(problems.get(0)))
+                .isEqualTo(
+                        "The access policies differ: one in mode enforce on server 1; one in mode audit on server 2.");
+    }
+
+    private static Member withPolicy(long id, String policy) {
+        Server address = new Server("zk" + id, 2181);
+        Status status =
+                Status.of(address, "Mode: follower\n").withPeer(StatusParser.peer("Access policy: " + policy + "\n"));
+        return new Member(id, address, status, null);
     }
 
     private static ServerRow row(long id, Role role, Space usage) {

@@ -9,6 +9,7 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.Word;
 import io.paddock.server.admin.console.members.AskedServer.Route;
 import io.paddock.server.admin.verdict.Parallel;
+import io.paddock.server.admin.verdict.PolicyComparison;
 import io.paddock.server.admin.verdict.Survey;
 import io.paddock.server.admin.verdict.SurveyedServer;
 import io.paddock.server.admin.verdict.Verdict;
@@ -104,7 +105,10 @@ public final class EnsembleHealth {
                     "time", System.currentTimeMillis(),
                     "state", verdict.state().text(),
                     "summary", verdict.summary(),
-                    "problems", verdict.problems(),
+                    "problems",
+                            verdict.problems().stream()
+                                    .map(PolicyComparison::withoutFingerprints)
+                                    .toList(),
                     "remarks",
                             servers.stream()
                                     .flatMap(server -> server.remarks().stream())
