@@ -1,5 +1,6 @@
 package io.paddock.server.replica;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.TxnDigest;
@@ -39,6 +40,7 @@ final class DigestCheck {
     private long matched;
     private long differed;
     private long differedEarly;
+    private long comparedEpoch;
     private DigestCounts.Result latest = DigestCounts.Result.NONE;
 
     DigestCheck(Divergence world) {
@@ -72,8 +74,14 @@ final class DigestCheck {
         history.onApplied(txn.zxid(), treeDigest);
         TxnDigest foretold = txn.digest();
         if (foretold == null || foretold.version() != TxnDigest.VERSION) {
+            // An error transaction has no digest. A new leader may send none at all, so its epoch needs a match of its
+            // own.
+            if (latest == DigestCounts.Result.MATCHED && Zxid.epoch(txn.zxid()) != comparedEpoch) {
+                latest = DigestCounts.Result.NONE;
+            }
             return;
         }
+        comparedEpoch = Zxid.epoch(txn.zxid());
         if (txn.zxid() > mixedUpToZxid) {
             mixedUpToZxid = Long.MAX_VALUE;
             comparable = true;

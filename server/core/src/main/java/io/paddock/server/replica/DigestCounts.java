@@ -11,7 +11,7 @@ package io.paddock.server.replica;
 public record DigestCounts(long matched, long differed, long differedEarly, Result latest) {
 
     public enum Result {
-        /** No transaction with a digest was applied since the tree was loaded. */
+        /** No transaction with a digest was applied since the tree was loaded, or a later epoch has brought only transactions without one. */
         NONE(0),
         MATCHED(1),
         DIFFERED(-1);

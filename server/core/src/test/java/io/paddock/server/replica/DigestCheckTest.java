@@ -3,6 +3,7 @@ package io.paddock.server.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.OpCode;
+import io.paddock.common.Zxid;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
@@ -42,7 +43,7 @@ class DigestCheckTest {
         assertThat(diverged).hasToString(told);
     }
 
-    /** A transaction matches (=), differs (x) or has no digest (-). S is a snapshot from the leader. */
+    /** A transaction matches (=), differs (x) or has no digest (-). S is a snapshot from the leader, and E begins an epoch. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             S--      | 0 | 0 | 0 | NONE
@@ -52,20 +53,27 @@ class DigestCheckTest {
             S=xx=    | 2 | 2 | 0 | MATCHED
             xx       | 0 | 2 | 0 | DIFFERED
             S==S     | 2 | 0 | 0 | NONE
+            S==E--   | 2 | 0 | 0 | NONE
+            S==E-=-  | 3 | 0 | 0 | MATCHED
+            S=xE-    | 1 | 1 | 0 | DIFFERED
             S=xSx=   | 2 | 1 | 1 | MATCHED
             """)
     void everyComparisonIsCountedAlsoBeforeTheFirstMatch(
             String events, long matched, long differed, long differedEarly, DigestCounts.Result latest) {
         DigestCheck check = new DigestCheck((zxid, expected, digest, ofOurs) -> {});
 
-        for (int zxid = 1; zxid <= events.length(); zxid++) {
-            char event = events.charAt(zxid - 1);
-            if (event == 'S') {
+        long epoch = 1;
+        for (int counter = 1; counter <= events.length(); counter++) {
+            char event = events.charAt(counter - 1);
+            if (event == 'E') {
+                epoch++;
+                continue;
+            } else if (event == 'S') {
                 check.onRestored(new Tree(1));
                 check.onReceived();
                 continue;
             }
-            TxnHeader header = new TxnHeader(1, 0, zxid, 1, OpCode.CREATE_SESSION);
+            TxnHeader header = new TxnHeader(1, 0, Zxid.of(epoch, counter), 1, OpCode.CREATE_SESSION);
             TxnDigest digest = event == '-' ? null : new TxnDigest(TxnDigest.VERSION, DIGEST);
             check.onApplied(new LoggedTxn(header, new Txn.CreateSession(1), digest), event == '=' ? DIGEST : 0);
         }

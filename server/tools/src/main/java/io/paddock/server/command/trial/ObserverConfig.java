@@ -94,12 +94,14 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
 
     /** A plaintext port that only the member's own host can reach must not become a way around client certificates. */
     private boolean hasPublicPlaintextPort() {
-        if (member.keys().containsKey(Keys.CLIENT_PORT.name())) {
+        if (members.peers().stream()
+                .anyMatch(peer -> peer.client() != null
+                        && ClientAddresses.isLoopback(peer.client().host()))) {
+            return false;
+        } else if (member.keys().containsKey(Keys.CLIENT_PORT.name())) {
             return !ClientAddresses.isLoopback(member.keys().getOrDefault(Keys.CLIENT_PORT_ADDRESS.name(), ""));
         }
-        return members.peers().stream()
-                .allMatch(peer -> peer.client() != null
-                        && !ClientAddresses.isLoopback(peer.client().host()));
+        return members.peers().stream().allMatch(peer -> peer.client() != null);
     }
 
     private static void append(StringBuilder text, String key, String value) {

@@ -91,7 +91,7 @@ final class TrialReport {
         }
         return latest == DigestCounts.Result.DIFFERED.value()
                 ? "NOT VERIFIED: No digest has matched since the last snapshot. Repeat the report when the observer has caught up."
-                : "NOT VERIFIED: No digest has arrived since the tree was loaded. That needs a write, and digest.enabled=true on the leader.";
+                : "NOT VERIFIED: No digest has arrived since the last snapshot or leader change. That needs a write, and digest.enabled=true on the leader.";
     }
 
     private void addObserver() {

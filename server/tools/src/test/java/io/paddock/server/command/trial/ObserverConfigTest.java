@@ -77,6 +77,7 @@ class ObserverConfigTest {
             secureClientPort=2281                                             | ;2181          | true  | true
             secureClientPort=2281                                             | ;localhost:2181| false | true
             secureClientPort=2281,clientPort=2181                             |                | true  | true
+            secureClientPort=2281,clientPort=2181                             | ;127.0.0.1:2181| false | true
             secureClientPort=2281,clientPort=2181,clientPortAddress=127.0.0.1 |                | false | true
             """)
     void besideTlsThereIsAPlaintextPortOnlyIfTheMemberOpensOne(String lines, String client, boolean plain, boolean tls)
