@@ -172,6 +172,7 @@ public final class Database {
         schedule.onApplied(recovered.lastZxid());
         neededFiles = new NeededFiles(disk, directories, schedule);
         neededFiles.onRecovered(recovered);
+        neededFiles.whenLogDirectoryVanishes(this::saveTreeAndFail);
         snapshotThread.reportFilesTo(neededFiles);
         Counters counters = metrics.newCounters();
         Runnable moved = config.ensemble() == null
@@ -406,6 +407,10 @@ public final class Database {
         if (!neededFiles.mayBeIncomplete()) {
             return;
         }
+        LOG.warn(
+                "The stop waits up to {} minutes for a snapshot that replaces a deleted file. Killing this server now"
+                        + " can lose acknowledged writes",
+                STOP_WAIT_MAX.toMinutes());
         CountDownLatch checked = new CountDownLatch(1);
         logThread.runLater(log -> {
             neededFiles.check(log);
@@ -413,18 +418,66 @@ public final class Database {
             checked.countDown();
             return log;
         });
-        long deadlineNanos = System.nanoTime() + STOP_WAIT_MAX.toNanos();
-        while ((checked.getCount() > 0 || (missingFile() != null && schedule.canProgress()))
-                && !hasFailed.getAsBoolean()
-                && deadlineNanos - System.nanoTime() > 0) {
-            Thread.sleep(STOP_POLL_MS);
-        }
+        waitWhile(() -> (checked.getCount() > 0 || isReplacingFile()) && !hasFailed.getAsBoolean());
         String missing = missingFile();
         if (missing != null) {
             LOG.error(
                     "This server stops without a snapshot that replaces the deleted file {}. Put that file back before"
                             + " the next start, or see docs/runbooks/corrupt-data.md",
                     missing);
+        }
+    }
+
+    private boolean isReplacingFile() {
+        return missingFile() != null && schedule.canProgress();
+    }
+
+    private static void waitWhile(BooleanSupplier condition) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + STOP_WAIT_MAX.toNanos();
+        while (condition.getAsBoolean() && deadlineNanos - System.nanoTime() > 0) {
+            Thread.sleep(STOP_POLL_MS);
+        }
+    }
+
+    /**
+     * Blocks the log thread, so that it acknowledges nothing more, until a snapshot has the acknowledged writes. The server must not continue in a new
+     * directory: that has no lock, and may be on the mount point of a missing volume.
+     */
+    private void saveTreeAndFail() {
+        LOG.error(
+                "The directory {} has vanished. This server logs no more writes, and stops after a snapshot",
+                directories.logs());
+        try {
+            recreateSnapshotDirectory();
+            // The first attempt may have begun before the directory existed.
+            for (int attempt = 0; attempt < 2; attempt++) {
+                schedule.retryNow();
+                waitWhile(this::isReplacingFile);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        String outcome = missingFile() == null
+                ? "A snapshot in " + directories.snapshots() + " has all writes that this server has acknowledged."
+                        + " Check the volume and any cleanup job, then restart the server."
+                : "No snapshot replaces the deleted files. Put the directory back before the next start, or see"
+                        + " docs/runbooks/corrupt-data.md.";
+        throw new StorageFailure(
+                "The transaction log cannot be used any more: " + directories.logs() + " has vanished.\n  " + outcome,
+                null);
+    }
+
+    /** Not in an ensemble: a server that has lost its epoch files must not return with data, as if it remembered its promises. */
+    private void recreateSnapshotDirectory() {
+        Path directory = directories.snapshots();
+        Path dataDir = config.storage().dataDir();
+        try {
+            if (config.ensemble() == null && !disk.exists(directory) && disk.exists(dataDir)) {
+                disk.createDirectories(directory);
+                disk.forceDirectory(dataDir);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot create {}: {}", directory, e.toString());
         }
     }
 

@@ -54,11 +54,17 @@ public final class NeededFiles {
 
     private long nextCheckMs = Long.MIN_VALUE;
     private volatile String firstMissing;
+    private Runnable onLogDirectoryVanished = () -> {};
 
     public NeededFiles(Disk disk, DataDirs directories, SnapshotSchedule schedule) {
         this.disk = disk;
         this.directories = directories;
         this.schedule = schedule;
+    }
+
+    /** A {@link #check} runs the action if no further log can be created. Call before the log thread starts. */
+    public void whenLogDirectoryVanishes(Runnable action) {
+        onLogDirectoryVanished = action;
     }
 
     /** Returns how many logs a start from that snapshot needs. */
@@ -167,8 +173,13 @@ public final class NeededFiles {
 
     /** Looks for vanished files now. Call on the log thread, between two batches. */
     public void check(TxnLog log) {
-        if (recordVanished(log.lastZxid()) && exists(directories.logs())) {
+        boolean openLogVanished = recordVanished(log.lastZxid());
+        boolean directoryVanished = firstMissing != null && !exists(directories.logs());
+        if (openLogVanished) {
             log.endFile(); // No start would find what is appended to a deleted file.
+        }
+        if (directoryVanished) {
+            onLogDirectoryVanished.run();
         }
     }
 

@@ -116,7 +116,8 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         while (isAlive(process)) {
             if (System.nanoTime() - start >= limit.toNanos()) {
                 throw new IOException("Process " + process.pid() + " is still running " + limit.toSeconds()
-                        + " s after SIGTERM. Acknowledged writes are on disk, so kill -9 is safe.");
+                        + " s after SIGTERM. Acknowledged writes are on disk, so kill -9 is safe, unless the server has"
+                        + " logged that the stop waits for a snapshot.");
             }
             Thread.sleep(POLL_MS);
         }

@@ -46,10 +46,40 @@ class DeletedFileTest {
             Files.delete(obstacle);
             server.stop();
             assertThat(server.log()).contains("The data files are complete again");
+            assertThat(server.log()).contains("The stop waits up to 10 minutes for a snapshot");
             server.start();
             create(server, "/before/child");
             create(server, "/after/child");
             assertThat(run("status", server)).doesNotContain("was deleted");
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void aServerWhoseLogDirectoryVanishesSavesItsTreeAndExits() throws Exception {
+        try (ServerProcess server = ServerSetup.of(Installation.paddock(), folder)
+                .config("dataLogDir", folder.resolve("logs").toString())
+                .start()) {
+            create(server, "/before");
+            Files.move(folder.resolve("logs/version-2"), folder.resolve("removed"));
+
+            assertThat(server.awaitExit()).isEqualTo(1);
+            assertThat(server.log()).contains("has all writes that this server has acknowledged");
+            server.start();
+            create(server, "/before/child");
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void aStopSavesTheTreeOfAStandaloneServerWhoseOnlyDirectoryHasVanished() throws Exception {
+        try (ServerProcess server =
+                ServerSetup.of(Installation.paddock(), folder).start()) {
+            create(server, "/before");
+            Files.move(folder.resolve("data/version-2"), folder.resolve("removed"));
+
+            server.restart();
+            create(server, "/before/child");
         }
     }
 
