@@ -309,6 +309,29 @@ class MembersScenarioTest {
                 "the new observer is a member", () -> copied.peer(1).ensemble().peer(4) != null);
     }
 
+    @Test
+    void withheldLogsVoteIfAProposalThatTheyLackNeedsThem() throws IOException {
+        Stage copied = Stage.ofChangingMembers(5, 1);
+        copied.boot(1, 2, 3, 4, 5);
+        SimPeer leader = copied.leaderOf(1, 2, 3, 4, 5);
+        Probe probe = copied.session(leader);
+        copied.pass(500);
+        List<SimPeer> followers = copied.simulation().peers().values().stream()
+                .filter(peer -> peer != leader && peer.serves())
+                .toList();
+        List<SimPeer> behind = followers.subList(0, 2);
+        behind.forEach(peer -> peer.pause(1_000));
+        change(probe, null, Long.toString(followers.get(2).sid()));
+        copied.await("a follower knows of the change", followers.get(3)::knowsOfChange);
+        copied.pass(50);
+        copied.simulation().peers().values().forEach(peer -> peer.kill("test"));
+        for (SimPeer peer : behind) {
+            peer.storage().markNextLog();
+        }
+        copied.boot(1, 2, 3, 4, 5);
+        copied.done(copied.session(copied.leaderOf(leader.sid())).create("/after"));
+    }
+
     /** H37: who is to get a vote has more than each of those who have one, and they need it. */
     @Test
     void aNewVoterThatKnowsMoreDoesNotHinderTheOthers() {
