@@ -325,6 +325,11 @@ final class SimPeer implements Party {
             }
             trace(() -> "has lost the end of its log");
             ghosts.releaseAcked();
+        } else if (storage.hasUnseenLoss() && !ensemble.isVoter(sid)) {
+            // The run has cut the log of a former voter. An observer takes its log as it is, and the other checks judge
+            // what follows.
+            trace(() -> "has lost the end of its log as an observer");
+            ghosts.releaseAcked();
         }
         wasShortened = state.shortened();
         GhostNode found = world.witness().node(state.lastZxid());
