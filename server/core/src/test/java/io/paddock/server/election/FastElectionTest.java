@@ -125,6 +125,23 @@ class FastElectionTest {
         assertThat(elections.elected).containsEntry(2L, 2L);
     }
 
+    /** After a recovery, the recorded list may need a voter that the quorum does not (hazard H54). */
+    @ParameterizedTest(name = "needs server {0}: leads {1}")
+    @CsvSource({"1, true", "3, false"})
+    void aServerThatWasElectedInVainWaitsForTheFollowersThatItNeeds(long needed, boolean leads) {
+        Elections elections = Elections.of(3, 0);
+        FastElection candidate = elections.peers.get(2L);
+        candidate.requireFollowers(followers -> followers.test(needed));
+        elections.start(2, new Candidacy(Candidacy.Kind.VOTER, 0x100000007L, 1, true));
+
+        elections.send(1, 2, Notification.of(PeerState.LOOKING, candidate.vote(), candidate.round(), null));
+        elections.pass(220);
+        elections.send(1, 2, Notification.of(PeerState.FOLLOWING, candidate.vote(), candidate.round(), null));
+        elections.pass(1_000);
+
+        assertThat(elections.elected.containsKey(2L)).isEqualTo(leads);
+    }
+
     /** Server 2 is a voter only in a proposed configuration. It takes turns, because the first election had no result (hazard H51). */
     @Test
     void aProposedVoterSupportsAVoterThatHasRestarted() {
