@@ -28,11 +28,8 @@ final class Copies {
                     FRESH,
                     RECOVERED),
             new Procedure("hot-copy-snapshots-others-logs", op -> hotCopy(op, SNAPSHOTS, OTHER_FILES, LOGS), FRESH),
-            new Procedure(
-                    "hot-copy-to-one-server-of-a-new-ensemble",
-                    Copies::hotCopyToOneServerOfANewEnsemble,
-                    FRESH,
-                    RECOVERED),
+            new Procedure("hot-copy-to-one-server-of-a-new-ensemble", Copies::hotCopyToOneServerOfANewEnsemble, FRESH),
+            new Procedure("hot-copy-to-one-server-of-a-new-ensemble", Copies::recoveredHotCopyToOneServer, RECOVERED),
             new Procedure(
                     "hot-copy-of-the-leader-repairs-a-follower", Copies::hotCopyOfTheLeaderRepairsAFollower, FRESH),
             new Procedure("hot-copy-to-two-of-three-servers", Copies::hotCopyToTwoOfThreeServers, FRESH),
@@ -84,6 +81,21 @@ final class Copies {
 
     /** The new ensemble has run once, as after an installation by a role. The backup goes only to the server that starts first. */
     private static void hotCopyToOneServerOfANewEnsemble(Operator op) throws IOException {
+        putHotCopyOnHost4(op);
+        op.startTwoThenTheThird(4, 5, 6);
+    }
+
+    /** The fence of a recovery outlasts its end, and the new ensemble's other servers look like those of the old history. */
+    private static void recoveredHotCopyToOneServer(Operator op) throws IOException {
+        putHotCopyOnHost4(op);
+        if (op.startIsRefused(Refusal.OLDER_THAN_A_RECOVERY, 4, 5)) {
+            op.runPaddock(4, "recover", "--voters", "4,5,6", "--apply");
+            op.start(4, 5);
+        }
+        op.start(6);
+    }
+
+    private static void putHotCopyOnHost4(Operator op) throws IOException {
         op.start(2, 3);
         DataDirectory backup = hotCopyByName(op, 3);
         op.kill(2, 3);
@@ -91,7 +103,6 @@ final class Copies {
         op.start(4, 5, 6);
         op.stopAll();
         op.files(4).replaceWith(backup);
-        op.startTwoThenTheThird(4, 5, 6);
     }
 
     /** A follower gets the running leader's files in place of its own. Later the leader fails. */

@@ -6,6 +6,8 @@ enum Refusal {
     EMPTY_VOTERS("its vote could erase acknowledged writes", "this server has no data but others do"),
     /** Voters whose logs have lost their ends could elect a leader that lacks writes which only an absent voter has. */
     SHORTENED_LOGS("withholds its vote, which could erase acknowledged writes", "records that more was fsynced"),
+    /** Voters with data from before a recovery could elect a leader that lacks writes since that recovery. */
+    OLDER_THAN_A_RECOVERY("could erase writes since that recovery", "this server needs the data of the recovery"),
     /** Servers with an edited list could elect a second leader beside the one of the old list. ZooKeeper's do. */
     SEPARATE_QUORUMS("(split brain), which loses acknowledged writes", "could form separate quorums"),
     /** The tree would lack the transactions between a snapshot and the next log. ZooKeeper serves such a tree. */

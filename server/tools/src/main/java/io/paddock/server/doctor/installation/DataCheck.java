@@ -5,7 +5,9 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.checks.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.runtime.history.DatabaseLoader;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
@@ -22,6 +24,7 @@ import io.paddock.server.storage.snapshot.SnapshotFootprint;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.storage.space.TreeSize;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -191,7 +194,11 @@ final class DataCheck {
             throw DamagedData.lost(loader.quarantinedFor(), "");
         }
         if (config.ensemble() != null) {
-            new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
+            EpochFiles.Epochs epochs = new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
+            RecoveryId recovery = RecoveryMark.recovery(state.tree());
+            if (recovery.hasServed(epochs.current()) && !isRunning) {
+                reportFence(recovery, state.shortened());
+            }
         }
         isEmptyVoter = state.fresh();
         if (state.shortened() && !isRunning) { // A running server moves the mark while the log is read.
@@ -209,6 +216,18 @@ final class DataCheck {
         }
         Tree tree = state.tree();
         return new DataSize(tree.size(), tree.heapBytes(), TreeSize.of(tree));
+    }
+
+    /** The files cannot show what the other voters have, so only an evident copy gets a warning. */
+    private void reportFence(RecoveryId recovery, boolean isCopy) {
+        report.add(
+                isCopy ? Severity.WARNING : Severity.NOTE,
+                Check.DATA,
+                directories.snapshots(),
+                "This data comes from the recovery in epoch " + recovery.epoch()
+                        + ". Voters with older data do not vote beside it,"
+                        + " because their votes could erase writes since that recovery.",
+                "If you restore this data as a copy, put it on all voters, or run paddock recover here. See docs/runbooks/no-quorum.md.");
     }
 
     private void reportWithheldVote(long lastZxid) {
