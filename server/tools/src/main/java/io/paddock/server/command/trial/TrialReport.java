@@ -79,11 +79,13 @@ final class TrialReport {
             exit = Exit.CRITICAL;
             warnings.add(
                     0,
-                    "Run paddock doctor on the ensemble to compare its members. If they agree, please report this as a bug.");
+                    "Run paddock doctor on the ensemble to compare its members; that needs hash in their 4lw.commands.whitelist. If they agree, please report this as a bug.");
             return "NOT VERIFIED: The observer's tree differs from the leader's latest digest.";
         }
         if (latest == DigestCounts.Result.MATCHED.value() && sendsDigests) {
-            return "VERIFIED: The observer's tree matched the leader's latest digest. Digests do not cover ACLs.";
+            return metric(Metric.TREE_DIGESTS_DIFFERED) > 0
+                    ? "NOT VERIFIED: The latest digest matched, but the trees differed earlier."
+                    : "VERIFIED: The observer's tree matched the leader's latest digest. Digests do not cover ACLs.";
         }
         exit = Exit.WARNING;
         if (!sendsDigests) {
@@ -115,8 +117,9 @@ final class TrialReport {
                 (matched + differed + early) + " transactions compared: " + matched + " matched, " + differed
                         + " mismatched, " + early + " differed before a first match");
         if (differed > 0) {
-            warnings.add("The trees differed after " + differed
-                    + " transactions. The observer's log names the first, under \"Digests differ\".");
+            warnings.add(
+                    differed
+                            + " compared transactions had different digests. The observer's log names the first, under \"Digests differ\".");
         }
     }
 

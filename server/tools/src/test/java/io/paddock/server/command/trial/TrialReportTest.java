@@ -21,7 +21,7 @@ class TrialReportTest {
     @CsvSource(delimiter = '|', textBlock = """
             all matched            | 3.9.7  | false | 9 | 0 | 0 |  1 | OK       | VERIFIED:
             a snapshot's overlap   | 3.9.7  | false | 9 | 0 | 4 |  1 | OK       | VERIFIED:
-            a difference that ended| 3.9.7  | false | 9 | 2 | 0 |  1 | WARNING  | VERIFIED:
+            a difference that ended| 3.9.7  | false | 9 | 2 | 0 |  1 | WARNING  | NOT VERIFIED: The latest digest matched
             matched, but behind    | 3.9.7  | true  | 9 | 0 | 0 |  1 | WARNING  | VERIFIED:
             a later difference     | 3.9.7  | true  | 9 | 1 | 0 | -1 | CRITICAL | NOT VERIFIED: The observer's tree differs
             a wrong snapshot       | 3.9.7  | false | 0 | 0 | 4 | -1 | CRITICAL | NOT VERIFIED: The observer's tree differs
