@@ -293,7 +293,7 @@ public final class RecoverCommand implements Subcommand {
         terminal.println(
                 "Later writes are lost, even if they were acknowledged. Their versions and sequence numbers can recur.");
         terminal.println(
-                "Once this recovery serves, that includes future writes. If the others serve again first, run paddock recover --join here before you start this server.");
+                "Once this recovery serves, writes that the old servers accept from now on are lost too. If the others serve again first, run paddock recover --join here before you start this server.");
         terminal.println("Sessions to close: " + data.tree().sessions().size() + ". Ephemeral znodes to delete: "
                 + data.tree().ephemeralCount() + ".");
         terminal.println("The new epoch is " + epoch + ", so zxids and fencing tokens keep rising.");
