@@ -91,6 +91,26 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
         disaster.requireEnded(peers);
     }
 
+    /** A returning server's list would have the higher version. It would spread, and only the guard keeps its voters from leading alone. */
+    @Test
+    void aDynamicListFromBeforeTheRecoveryDoesNotEndIt() throws IOException {
+        loseDynamicEnsemble();
+        Ensemble before = stage.peer(1).ensemble();
+        recover(1, List.of(1L));
+        stage.boot(1);
+        assertThat(join(2, 1, false)).isTrue();
+        assertThat(join(3, 1, false)).isTrue();
+        requireAllRecovered();
+
+        peers.forEach(SimPeer::crash);
+        restartWith(before, 1, 2, 3);
+        requireAllRecovered();
+        stage.pass(5_000);
+
+        assertThat(peers).allMatch(peer -> peer.ensemble().version() == before.version());
+        assertThat(peers).noneMatch(peer -> progress(peer.sid()).hasEnded());
+    }
+
     @Test
     void theCommandOnOneServerEndsTheRecoveryOnAll() throws IOException {
         recoverWithOneVoter();

@@ -2,6 +2,7 @@ package io.paddock.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.storage.recovery.QuorumRecovery;
@@ -31,7 +32,8 @@ class RecoverySeedsTest {
     /** The witness knows transactions by their zxids, so recoveries that cannot see each other get epochs far apart. */
     private long usedEpoch;
 
-    private boolean hasRunEndCommand;
+    /** Whether the operator has ended a recovery, or has changed the voters after an end. */
+    private boolean hasChosenOtherVoters;
 
     @Test
     void aRecoveredHistorySurvivesCrashesAndReturningServers() {
@@ -103,7 +105,7 @@ class RecoverySeedsTest {
         lists.clear();
         lists.add(peers.get(0).ensemble());
         usedEpoch = 0;
-        hasRunEndCommand = false;
+        hasChosenOtherVoters = false;
         for (long recoveries = luck.between(1, 2); recoveries > 0; recoveries--) {
             SimPeer survivor = any();
             stage.await("the survivor has data", () -> survivor.durable().zxid > 0);
@@ -133,7 +135,10 @@ class RecoverySeedsTest {
     private void endRecovery() throws IOException {
         SimPeer leader = stage.leaderOf(peers.stream().mapToLong(SimPeer::sid).toArray());
         Ensemble usual = leader.storage().recordedVoters().usual();
-        if (endedList() == null && (usual == null || !usual.sameVoters(leader.ensemble()))) {
+        boolean hasRevertedDynamicList = stage.simulation().world().membersChange()
+                && Zxid.epoch(leader.ensemble().version())
+                        < leader.replica().historyReport().recoveredEpoch();
+        if (endedList() == null && (usual == null || !usual.sameVoters(leader.ensemble()) || hasRevertedDynamicList)) {
             SimPeer peer = any();
             assertThat(disaster.end(peer, false, luck.below(10)) || disaster.end(peer, false, Disaster.NO_CRASH))
                     .isTrue();
@@ -151,7 +156,7 @@ class RecoverySeedsTest {
                         : peer.storage().hasEndedRecovery())
                 .map(SimPeer::ensemble)
                 .toList();
-        if (!ended.isEmpty() && !hasRunEndCommand && ended.stream().noneMatch(lists.get(0)::sameVoters)) {
+        if (!ended.isEmpty() && !hasChosenOtherVoters && ended.stream().noneMatch(lists.get(0)::sameVoters)) {
             throw new Broken("S17", "the recovery has ended by itself with " + ended + " instead of " + lists.get(0));
         }
         return ended.isEmpty() ? null : ended.get(0);
@@ -220,7 +225,7 @@ class RecoverySeedsTest {
         if (peer.serves()
                 && disaster.isRecovered(peer)
                 && peers.stream().allMatch(other -> other.ensemble().sameVoters(peer.ensemble()))) {
-            hasRunEndCommand = true;
+            hasChosenOtherVoters = true;
             disaster.end(peer, false, luck.below(10));
         }
     }
@@ -265,6 +270,8 @@ class RecoverySeedsTest {
         Ensemble list = recorded.size() == 1
                 ? last
                 : QuorumRecovery.members(last.peers(), withData, false, 0).withVersion(last.version());
+        Ensemble ended = endedList(); // The newest server may not have heard of the end yet.
+        hasChosenOtherVoters |= ended != null && !ended.sameVoters(list);
         restartWith(newest, list);
         boolean hasQuorum = list.isQuorum(withData::contains)
                 && recorded.stream().noneMatch(each -> each.isQuorum(sid -> !withData.contains(sid)));

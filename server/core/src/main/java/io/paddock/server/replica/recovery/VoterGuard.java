@@ -154,7 +154,10 @@ final class VoterGuard {
 
     void endIfUsualVotersServe(Leading role, long ownSid, EnsembleEffects effects) {
         Ensemble usual = recorded().usual();
-        if (usual == null || !usual.sameVoters(configuration.current()) || configuration.changes()) {
+        if (usual == null
+                || !usual.sameVoters(configuration.current())
+                || configuration.changes()
+                || hasOutrankedList()) {
             return;
         }
         List<Followership.Standing> followers = role.followership().learners().stream()
@@ -166,6 +169,12 @@ final class VoterGuard {
         if (areBack) {
             end(effects);
         }
+    }
+
+    /** The dynamic list with the highest version spreads. One from before the recovery would lose to the list of any server that returns. */
+    private boolean hasOutrankedList() {
+        return configuration.changeable()
+                && Zxid.epoch(configuration.current().version()) < state.id().epoch();
     }
 
     /** A follower that serves has this leader's epoch on disk. A dynamic list reaches it in the log, and a static one only from its operator. */

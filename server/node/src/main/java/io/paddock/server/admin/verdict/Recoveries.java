@@ -74,11 +74,17 @@ public record Recoveries(List<SurveyedServer> members) {
         List<Long> usual = progressOf(first).usualVoters();
         Ensemble list = first.peer().members();
         boolean hasUsualIds = list != null && list.voters().equals(usual);
+        boolean isFromBefore = hasUsualIds
+                && list.version() != 0
+                && Zxid.epoch(list.version()) < first.peer().recoveredEpoch();
         return subject
                 + (usual.isEmpty()
                         ? ", and its usual voters are unknown. When all servers have their final member list, run paddock recover --end."
                         : ". It ends when the usual voters " + usual + " all serve as voters"
                                 + (hasUsualIds ? ", with any groups and weights that they had" : "")
+                                + (isFromBefore
+                                        ? ". A dynamic member list from before the recovery does not count"
+                                        : "")
                                 + ". To keep other voters, run paddock recover --end.")
                 + outageOfTheWayBack(list, usual)
                 + " See " + WAY_BACK + ".";
