@@ -428,8 +428,9 @@ public final class Database {
         }
     }
 
+    /** A snapshot that has begun needs no leader any more. */
     private boolean isReplacingFile() {
-        return missingFile() != null && schedule.canProgress();
+        return missingFile() != null && (schedule.canProgress() || snapshotThread.isBusy());
     }
 
     private static void waitWhile(BooleanSupplier condition) throws InterruptedException {

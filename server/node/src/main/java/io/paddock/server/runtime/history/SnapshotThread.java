@@ -188,6 +188,10 @@ public final class SnapshotThread {
                 });
     }
 
+    synchronized boolean isBusy() {
+        return busy;
+    }
+
     private synchronized CompletableFuture<DataAccess.WrittenSnapshot> takeNext() {
         CompletableFuture<DataAccess.WrittenSnapshot> waiting = next;
         next = null;

@@ -8,6 +8,7 @@ import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -219,7 +220,12 @@ public final class NeededFiles {
 
     private boolean exists(Path file) {
         try {
-            return disk.exists(file);
+            if (!disk.exists(file)) {
+                disk.size(file); // The first call also returns false after an error. This one tells the two apart.
+            }
+            return true;
+        } catch (NoSuchFileException vanished) {
+            return false;
         } catch (IOException unknown) {
             return true; // The next check tries again.
         }
