@@ -61,6 +61,12 @@ class RecoverySeedsTest {
         run(971_983, true);
     }
 
+    /** A follower hears of the end while it truncates its log. */
+    @Test
+    void theEndOfARecoveryWaitsForATruncation() throws IOException {
+        run(9_300_368, true);
+    }
+
     private interface Run {
         void run(long seed) throws IOException;
     }

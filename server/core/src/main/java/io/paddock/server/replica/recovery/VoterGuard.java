@@ -186,10 +186,11 @@ final class VoterGuard {
                         : others.hasVotersOf(follower.sid(), list));
     }
 
-    /** A server that has had no leader since the recovery still needs its cutoff. */
+    /** A server that has had no leader since the recovery still needs its cutoff. The end waits for a truncation or a snapshot, which may replace the tree. */
     void adoptReportedEnd(EnsembleEffects effects) {
         if (state.id().hasServed(history.currentEpoch())
                 && !state.isSuperseded()
+                && !history.isBeingRewritten()
                 && !recorded().hasEnded()
                 && others.hasEndedUnder(state.id(), configuration.current())) {
             end(effects);
