@@ -7,7 +7,8 @@ import java.util.TreeMap;
 
 /**
  * Lets the voters take turns as the candidate when an election does not end although a quorum takes part (hazard H51). The server with the
- * best vote may reach too few voters, or count by another member list. As long as it runs, its vote beats every vote that could succeed.
+ * best vote may reach too few voters, or may use a different member list. As long as that server runs, its vote beats every vote that could
+ * succeed.
  *
  * <ol>
  *   <li>The round number selects the candidate, so servers that share a list agree on it without another message. If that voter is
@@ -22,10 +23,10 @@ import java.util.TreeMap;
  */
 final class CandidateRotation {
 
-    /** Much longer than an election takes. */
-    private static final long PATIENCE_MS = 3_000;
+    /** How long a quorum may fail to elect a leader before the rotation starts. Much longer than an election takes. */
+    private static final long START_DELAY_MS = 3_000;
 
-    /** A looking server repeats its vote several times in this period. */
+    /** A voter counts as present for this long after its last vote. A looking server repeats its vote several times in this period. */
     private static final long PRESENT_MS = 3_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -35,14 +36,14 @@ final class CandidateRotation {
     /** When each voter last sent a vote that counts. */
     private final TreeMap<Long, Long> votedMs = new TreeMap<>();
 
-    /** When a quorum first took part, since this server last served. */
+    /** The first time that a quorum took part in an election since this server last served. */
     private long quorumSinceMs = NEVER;
 
     /** When a vote last arrived while there was no quorum. */
-    private long quorumBackMs;
+    private long quorumFormedMs;
 
     /** The only candidate for which this server gives up its own vote in this round; empty if the best vote wins. */
-    private OptionalLong turn = OptionalLong.empty();
+    private OptionalLong roundCandidate = OptionalLong.empty();
 
     CandidateRotation(long sid) {
         this.sid = sid;
@@ -50,7 +51,7 @@ final class CandidateRotation {
 
     void onVote(long voter, Quorums quorums, long nowMs) {
         if (!hasQuorum(quorums, nowMs)) {
-            quorumBackMs = nowMs;
+            quorumFormedMs = nowMs;
         }
         votedMs.put(voter, nowMs);
         if (quorumSinceMs == NEVER && hasQuorum(quorums, nowMs)) {
@@ -58,41 +59,42 @@ final class CandidateRotation {
         }
     }
 
-    /** This server serves again. */
+    /** Called when this server serves again. */
     void reset() {
         votedMs.clear();
         quorumSinceMs = NEVER;
     }
 
     boolean isActive(Quorums quorums, long nowMs) {
-        return quorumSinceMs <= nowMs - PATIENCE_MS && hasQuorum(quorums, nowMs);
+        return quorumSinceMs <= nowMs - START_DELAY_MS && hasQuorum(quorums, nowMs);
     }
 
-    /** Whether the present quorum is older than that. A quorum that has just formed again may still agree in the present round. */
+    /** True if the current quorum has existed for more than {@code ms}. A quorum that has just formed again may still agree in this round. */
     boolean hasHadQuorumFor(long ms, long nowMs) {
-        return nowMs - quorumBackMs > ms;
+        return nowMs - quorumFormedMs > ms;
     }
 
     void onRound(long round, boolean rotates, Quorums quorums, long nowMs) {
-        turn = OptionalLong.empty();
+        roundCandidate = OptionalLong.empty();
         if (rotates) {
             List<Long> voters = quorums.voters();
             long voter = voters.get(Math.floorMod(round, voters.size()));
             if (quorums.weight(voter) > 0 && isPresent(voter, nowMs)) {
-                turn = OptionalLong.of(voter);
+                roundCandidate = OptionalLong.of(voter);
             }
         }
     }
 
-    /** Whether this server gives up the vote that it holds for the offered one, which may be better by the usual order. */
+    /** True if this server changes its vote from {@code held} to {@code offered}. {@code isBetter} is the result of the usual comparison. */
     boolean prefers(Vote offered, Vote held, boolean isBetter, Candidacy.Kind kind) {
-        if (turn.isEmpty()) {
+        if (roundCandidate.isEmpty()) {
             return isBetter;
         } else if (kind == Candidacy.Kind.SUPPORTER) {
-            // It must vote for somebody, or the voters would not count it as present and would never end this round.
-            return held.leader() != turn.getAsLong() && (offered.leader() == turn.getAsLong() || isBetter);
+            // A supporter must vote for some candidate. Otherwise the voters would not count it as present, and would
+            // never end this round.
+            return held.leader() != roundCandidate.getAsLong() && (offered.leader() == roundCandidate.getAsLong() || isBetter);
         }
-        return offered.leader() == turn.getAsLong() && held.leader() != offered.leader() && !held.isAheadOf(offered);
+        return offered.leader() == roundCandidate.getAsLong() && held.leader() != offered.leader() && !held.isAheadOf(offered);
     }
 
     private boolean hasQuorum(Quorums quorums, long nowMs) {

@@ -2,23 +2,23 @@ package io.paddock.server.election;
 
 import java.util.List;
 
-/** How an election has ended for this peer. */
+/** The result of an election for this server. */
 public sealed interface ElectionOutcome {
 
-    /** Looking is over: this peer leads, if the sid is its own, or follows. */
+    /** A leader was elected. This server leads if {@code leader} is its own ID, and follows otherwise. */
     record Elected(long leader, boolean byOracle) implements ElectionOutcome {
 
-        /** By a quorum. */
+        /** Creates the outcome for a leader that was elected by a quorum, without the oracle. */
         public Elected(long leader) {
             this(leader, false);
         }
     }
 
     /**
-     * No voter has data: this one, which looked as {@link Candidacy#FRESH}, is to write that it begins with nothing, and then
-     * to look as one who has a vote.
+     * No voter has data. This server took part as {@link Candidacy#FRESH}. It must now persist an empty history, and then start another
+     * election as a regular voter.
      *
-     * @param unheard voters that were waited for in vain
+     * @param unheard the voters that did not respond in time
      */
     record BeginsAnew(List<Long> unheard) implements ElectionOutcome {}
 }

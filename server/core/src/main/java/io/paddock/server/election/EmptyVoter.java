@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * The election's rules for a server that may have lost its disk, and must vote because the others have no quorum without it (hazard H19). They avoid a
- * discovery that would fail for want of a promise. Under a leader that lacks that rule, they are the only protection.
+ * The election's rules for a server that may have lost its disk, and must vote because the others have no quorum without it (hazard H19).
+ * These rules avoid a discovery that would fail because a required promise is missing. If the leader does not enforce that requirement in
+ * discovery, these rules are the only protection.
  *
  * <p>Owned by the replica thread.
  */
@@ -21,7 +22,7 @@ final class EmptyVoter {
     private final long sid;
     private final ElectionOptions options;
     private final LongFunction<PeerRecord> peers;
-    /** The members in force. */
+    /** The current member list. */
     private Ensemble current;
     /** Null before the first election. */
     private Candidacy candidacy;
@@ -53,7 +54,7 @@ final class EmptyVoter {
         newestSeen = vote.isAheadOf(newestSeen) ? vote : newestSeen;
     }
 
-    /** Whether this server is such a voter. */
+    /** True if these rules apply: this server votes with the current epoch 0, and the other voters are not a quorum without it. */
     boolean applies() {
         return candidacy != null && candidacy.currentEpoch() == 0 && !candidacy.blank() && !current.decidesWithout(sid);
     }
@@ -72,7 +73,7 @@ final class EmptyVoter {
         } else if (vote.leader() == sid) {
             return hasNothingNewer(message, candidacy.vote(sid));
         }
-        // A report has the zxid of its leader's election, and the voter may have logged more since.
+        // A report carries the zxid from the election of the voter's leader, and the voter may have logged more since.
         return message.vote().leader() == vote.leader()
                 || (peers.apply(voter).report() == null && hasNothingNewer(message, vote));
     }
@@ -83,14 +84,14 @@ final class EmptyVoter {
         return !theirs.isAheadOf(candidate) || (cannotLead && candidate.hasTransactionsOf(theirs));
     }
 
-    /** Whether this looks like a first installation under that leader, and has waited long enough for that voter. */
+    /** True if this looks like a first installation under the given leader, and this server has waited long enough for the given voter. */
     boolean mayStartWithout(long voter, Vote leader, long nowMs) {
         boolean isFirst = leader.peerEpoch() == 0 && Zxid.epoch(leader.zxid()) == 0 && !newestSeen.isAheadOf(leader);
         int factor = peers.apply(voter).unreachable ? 1 : REACHABLE_WAIT_FACTOR;
         return isFirst && (nowMs - firstStartMs) / factor >= options.newcomersMs();
     }
 
-    /** Returns how the election of that leader may have lost acknowledged writes, or an empty string. */
+    /** Returns a warning if electing the given leader may have lost acknowledged writes; otherwise an empty string. */
     String dataLossWarning(long leader, List<Long> silentVoters) {
         if (!applies() || candidacy.zxid() != 0 || !current.isQuorum(voter -> voter == sid)) {
             return "";

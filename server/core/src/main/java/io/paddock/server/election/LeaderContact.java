@@ -1,21 +1,21 @@
 package io.paddock.server.election;
 
-/** What a server says about its contact with the leader, or a leader about its contact with a quorum. The order is the wire format. */
+/** A server's reported contact with its leader, or a leader's contact with a quorum. The ordinals are sent on the wire: do not reorder. */
 public enum LeaderContact {
     /** The sender is looking, is a leader without a quorum, or runs ZooKeeper or an earlier release. */
     UNKNOWN,
     /** The sender's clients can write. */
     WORKS,
-    /** The sender hears nothing from its leader, and would not leave it yet. */
+    /** The sender receives nothing from its leader, but is not ready to leave the leader yet. */
     SILENT,
-    /** The sender hears nothing from its leader, and would leave it together with a quorum. */
+    /** The sender receives nothing from its leader, and is ready to leave the leader if a quorum does the same. */
     READY_TO_LEAVE,
     /** The sender has chosen a leader, perhaps itself, and does not serve yet. */
     JOINING;
 
     private static final LeaderContact[] BY_CODE = values();
 
-    /** Whether the sender wants to know the receiver's contact. */
+    /** True if the sender suspects its leader, and so wants the receiver to report its own contact. */
     public boolean isSuspicion() {
         return this == SILENT || this == READY_TO_LEAVE;
     }

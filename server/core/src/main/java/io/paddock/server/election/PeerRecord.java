@@ -1,15 +1,15 @@
 package io.paddock.server.election;
 
-/** What the election knows about one peer. A message is null until the peer has sent such a message. Owned by the replica thread. */
+/** The election's state for one peer. Each message field is null until the peer has sent such a message. Owned by the replica thread. */
 final class PeerRecord {
 
     /** The last message. It outlives the election, because the next message may be late. */
     Heard last;
 
-    /** The last message that arrived while this server was looking, in the present election. */
+    /** The last message that arrived during the current election, while this server was looking. */
     Heard inElection;
 
-    /** The vote or report that counts in the present round. */
+    /** The vote or report that counts in the current round. */
     Heard inRound;
 
     /** The last message that got a response, since this server last sent its vote to all voters. */
@@ -21,13 +21,13 @@ final class PeerRecord {
     /** The configuration text of the last message. */
     String configuration;
 
-    /** Whether the last vote said that the peer has no data. */
+    /** True if the peer's last vote reported that it has no data. */
     boolean hasNoData;
 
     long lastHeardMs = Long.MIN_VALUE;
     boolean unreachable;
 
-    /** Returns the peer's report that it leads or follows, from any round of the present election, or null. */
+    /** Returns the peer's report that it leads or follows, from any round of the current election, or null. */
     Heard report() {
         PeerState state = inElection == null ? null : inElection.state();
         return state == PeerState.FOLLOWING || state == PeerState.LEADING ? inElection : null;

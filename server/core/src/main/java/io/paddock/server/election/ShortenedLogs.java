@@ -13,19 +13,19 @@ import java.util.function.LongPredicate;
  */
 public final class ShortenedLogs {
 
-    /** Not -1, which is the epoch of a new server. */
+    /** Not -1, because -1 is the epoch of a new server. */
     private static final long NOT_DISCLOSED = Long.MIN_VALUE;
 
     private static final long NOT_WAITING = Long.MIN_VALUE;
 
     private final long sid;
 
-    /** How long an intact quorum waits for a withheld log. */
+    /** How long a quorum of voters with complete logs waits for a withheld log. */
     private final long waitMs;
 
     private final LongFunction<PeerRecord> peers;
 
-    /** The current epoch in which this server needs all voters for a decision. */
+    /** While this is its current epoch, this server needs the votes of all voters to decide. */
     private long disclosedEpoch = NOT_DISCLOSED;
 
     private long waitEndsMs = NOT_WAITING;
@@ -36,7 +36,7 @@ public final class ShortenedLogs {
         this.peers = peers;
     }
 
-    /** Whether every other voter has said in this election that it looks. It may have stopped since. */
+    /** True if every other voter has reported in this election that it is looking. A voter may have stopped since. */
     public boolean allVotersLook(Quorums deciders) {
         return deciders.voters().stream()
                 .filter(voter -> voter != sid)
@@ -44,7 +44,10 @@ public final class ShortenedLogs {
                 .allMatch(peer -> peer.inElection != null && peer.report() == null);
     }
 
-    /** Whether these servers are a quorum of the members that any other voter has seen proposed. Such a voter needs that quorum too. */
+    /**
+     * True if the given servers are a quorum of every proposed member list that another voter has reported. That voter needs such a quorum
+     * too.
+     */
     public boolean areQuorumOfProposals(Ensemble current, LongPredicate servers) {
         return current.voters().stream()
                 .map(voter -> proposedIn(peers.apply(voter).configuration))
@@ -56,22 +59,22 @@ public final class ShortenedLogs {
         try {
             return configuration == null ? null : EnsembleText.proposed(configuration);
         } catch (MalformedRecord unreadable) {
-            return null; // The election complains about it.
+            return null; // The election reports the malformed list.
         }
     }
 
-    /** Whether that voter supports an empty history in this election. Its own is then empty too. */
+    /** True if the voter votes for an empty history in this election, which implies that its own history is empty too. */
     public boolean votesForEmpty(long voter) {
         Heard message = peers.apply(voter).inElection;
         return message != null && isEmpty(message.vote());
     }
 
-    /** Whether a quorum has said in this election that it leads or follows. */
+    /** True if a quorum of voters has reported in this election that they are leading or following. */
     public boolean quorumHasDecided(Quorums deciders) {
         return deciders.isQuorum(voter -> peers.apply(voter).report() != null);
     }
 
-    /** Whether that voter supports a history that is behind this one both in the order of votes and by its last zxid. */
+    /** True if the voter votes for a history that is older than {@code own}, both in the order of votes and by its last zxid. */
     public boolean votesForOlder(long voter, Vote own) {
         Heard message = peers.apply(voter).inElection;
         if (message == null) {
@@ -81,7 +84,7 @@ public final class ShortenedLogs {
         return theirs.zxid() >= 0 && own.isAheadOf(theirs) && own.zxid() > theirs.zxid();
     }
 
-    /** Whether the sender of that vote must learn at once that this server may withhold a log. */
+    /** True if the sender of the vote must be notified at once that this server may be withholding a log. */
     static boolean mustWarn(Candidacy candidacy, Vote vote) {
         return candidacy.blank() && mayBeAhead(candidacy.currentEpoch(), vote);
     }
@@ -99,7 +102,10 @@ public final class ShortenedLogs {
         disclosedEpoch = currentEpoch;
     }
 
-    /** This server can always join a quorum that has decided without it. A later epoch shows such a decision too. */
+    /**
+     * True if this server may end the election with the given vote. It can always join a quorum that has decided without it. A vote with a
+     * later epoch also proves such a decision.
+     */
     boolean mayDecide(Candidacy candidacy, Vote vote, Quorums deciders, LongPredicate showsNoNewerData) {
         return candidacy.currentEpoch() > disclosedEpoch
                 || vote.peerEpoch() > disclosedEpoch
@@ -110,8 +116,9 @@ public final class ShortenedLogs {
     }
 
     /**
-     * Whether a quorum for that proposal still waits for a withheld log to become a candidate. The wait has a limit, because that log may be
-     * older, and a voter that has really lost its data may report the same. A new round does not extend the limit.
+     * True if a quorum that agrees on the proposal must still wait for a voter with a withheld log to become a candidate. The wait is
+     * limited, because that log may be older, and a voter that has really lost its data may send the same report. A new round does not
+     * extend the limit.
      */
     boolean awaitsCandidate(Vote proposal, Quorums deciders, long nowMs) {
         boolean mayBeWithheld = deciders.voters().stream()
@@ -124,7 +131,7 @@ public final class ShortenedLogs {
         return mayBeWithheld && nowMs < waitEndsMs;
     }
 
-    /** This server serves, so its next election may wait again. */
+    /** Called when this server serves again. Its next election may then wait for a withheld log again. */
     void onEstablished() {
         waitEndsMs = NOT_WAITING;
     }
