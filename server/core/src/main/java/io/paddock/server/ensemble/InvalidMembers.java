@@ -1,6 +1,6 @@
 package io.paddock.server.ensemble;
 
-/** A fault in a member list. The message is ZooKeeper's for the same fault. */
+/** An error in a member list. The message is the same as ZooKeeper's message for that error. */
 public final class InvalidMembers extends Exception {
 
     private final String expected;
@@ -10,7 +10,7 @@ public final class InvalidMembers extends Exception {
         this.expected = expected;
     }
 
-    /** What would be right. */
+    /** Returns a description of the valid input. */
     public String expected() {
         return expected;
     }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /** Computes the membership that results from a reconfig request (client protocol, section 3.8, reconfig). */
 public final class MemberChange {
 
-    /** Hosts that mean another machine on each machine. */
-    private static final Pattern OWN_MACHINE = Pattern.compile("localhost|127\\..*|0\\.0\\.0\\.0|[0:]+1?");
+    /** Loopback and wildcard hosts, which refer to the local machine wherever they are used. */
+    private static final Pattern LOCAL_HOSTS = Pattern.compile("localhost|127\\..*|0\\.0\\.0\\.0|[0:]+1?");
 
     private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|[0:]+");
     private static final Pattern NOT_IN_HOST = Pattern.compile("[\\p{Z}\\p{C}\\\\\\[\\]]");
@@ -24,15 +24,15 @@ public final class MemberChange {
     private MemberChange() {}
 
     /**
-     * The configuration that the request asks for: all of it, or what joins and leaves.
+     * Returns the configuration that results from the request, which has either a full member list or the joining and leaving servers.
      *
-     * @param version of the new one
-     * @throws IllegalArgumentException if it asks for what cannot be; the message says for an operator what and why
+     * @param version the version of the new configuration
+     * @throws IllegalArgumentException if the request is invalid; the message explains the problem to an operator
      */
     public static Ensemble apply(Ensemble ensemble, Reconfig request, long version, MemberRules rules) {
         Ensemble next;
         try {
-            next = request.newMembers() != null ? whole(request.newMembers()) : changed(ensemble, request);
+            next = request.newMembers() != null ? parseFullList(request.newMembers()) : changed(ensemble, request);
         } catch (MalformedRecord e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -40,14 +40,14 @@ public final class MemberChange {
             throw new IllegalArgumentException("only " + next.voters().size() + " of "
                     + next.peers().size() + " servers would vote; the minimum is " + rules.votersMin());
         }
-        requireOwnAddresses(next.peers());
+        requireUniqueAddresses(next.peers());
         try {
             for (Peer peer : next.peers()) {
                 // A faulty line that is already committed must not block other changes.
                 if (!peer.equals(ensemble.peer(peer.sid()))) {
                     rules.checkLine(peer);
                     requireUsableListeners(peer);
-                    requireOwnClientAddress(peer, next.peers());
+                    requireUniqueClientAddress(peer, next.peers());
                 }
                 if (!next.groups().isEmpty()) {
                     MemberRules.checkGroups(peer, next.groups());
@@ -59,7 +59,7 @@ public final class MemberChange {
         return next.withVersion(version);
     }
 
-    /** Finds what the server could not read back from its file, or could not bind, as far as that shows without DNS. */
+    /** Rejects addresses that the server could not read back from its file or could not bind, as far as that can be checked without DNS. */
     private static void requireUsableListeners(Peer peer) {
         List<Listener> listeners = new ArrayList<>();
         peer.addresses().forEach(at -> listeners.add(new Listener(at.host(), at.electionPort())));
@@ -92,8 +92,8 @@ public final class MemberChange {
         }
     }
 
-    /** A list whose entries are separated by commas or line ends. */
-    private static Ensemble whole(String members) {
+    /** Parses a full member list, whose entries are separated by commas or line breaks. */
+    private static Ensemble parseFullList(String members) {
         return EnsembleText.read(members.replace(',', '\n'));
     }
 
@@ -114,7 +114,7 @@ public final class MemberChange {
         return Ensemble.majority(0, peers.values());
     }
 
-    /** The {@code server.} before its number may be left out. */
+    /** Parses the line of a joining server. The prefix {@code server.} before its ID is optional. */
     private static Peer joining(String entry) {
         int equals = entry.indexOf('=');
         if (equals < 0) {
@@ -151,20 +151,20 @@ public final class MemberChange {
                         .toList();
     }
 
-    /** Whoever dials one of two that have the same address gets either. */
-    private static void requireOwnAddresses(Collection<Peer> peers) {
+    /** Rejects duplicate addresses, because a connection to a shared address could reach either server. */
+    private static void requireUniqueAddresses(Collection<Peer> peers) {
         TreeMap<String, Long> owners = new TreeMap<>();
         for (Peer peer : peers) {
             for (Peer.Address at : peer.addresses()) {
-                require(owners, at.host() + ":" + at.quorumPort(), peer.sid());
-                require(owners, at.host() + ":" + at.electionPort(), peer.sid());
+                requireUnused(owners, at.host() + ":" + at.quorumPort(), peer.sid());
+                requireUnused(owners, at.host() + ":" + at.electionPort(), peer.sid());
             }
         }
     }
 
-    private static void requireOwnClientAddress(Peer joining, Collection<Peer> peers) {
+    private static void requireUniqueClientAddress(Peer joining, Collection<Peer> peers) {
         Peer.ClientAddress at = joining.client();
-        if (at == null || OWN_MACHINE.matcher(at.host()).matches()) {
+        if (at == null || LOCAL_HOSTS.matcher(at.host()).matches()) {
             return;
         }
         for (Peer other : peers) {
@@ -175,7 +175,7 @@ public final class MemberChange {
         }
     }
 
-    private static void require(Map<String, Long> owners, String address, long sid) {
+    private static void requireUnused(Map<String, Long> owners, String address, long sid) {
         Long other = owners.put(address, sid);
         if (other != null) {
             throw new IllegalArgumentException(

@@ -3,10 +3,11 @@ package io.paddock.server.ensemble;
 import java.util.List;
 
 /**
- * The rules for a new member list. A start and a reconfig both apply them, so that the ensemble commits no list that a start would refuse.
+ * The rules for a new member list. Both startup and reconfig apply them, so that the ensemble never commits a list that a server would
+ * reject at startup.
  *
- * @param votersMin the fewest voters that form an ensemble; 1 or more
- * @param severalAddresses a server may have more than one address for other servers
+ * @param votersMin the minimum number of voters in an ensemble; 1 or more
+ * @param severalAddresses whether a server may have more than one address for connections from other servers
  */
 public record MemberRules(int votersMin, boolean severalAddresses) {
 
@@ -23,7 +24,7 @@ public record MemberRules(int votersMin, boolean severalAddresses) {
         }
     }
 
-    /** Only for a list with groups or weights. */
+    /** Checks that a voter is in exactly one group, and an observer in at most one. Call only for a list with groups or weights. */
     public static void checkGroups(Peer peer, List<Group> groups) throws InvalidMembers {
         long memberships = groups.stream()
                 .filter(group -> group.sids().contains(peer.sid()))

@@ -19,13 +19,13 @@ public final class Oracle {
     private final long self;
     private final BooleanSupplier answer;
 
-    /** @param answer whether that peer may go on alone now */
+    /** @param answer returns whether the server {@code self} may continue without the other voter now */
     public Oracle(long self, BooleanSupplier answer) {
         this.self = self;
         this.answer = answer;
     }
 
-    /** Whether there are two voters of equal weight: among others no oracle is asked. */
+    /** True if the ensemble has exactly two voters of equal weight. No other ensemble consults an oracle. */
     public static boolean suits(Ensemble members) {
         return members.voters().size() == 2 && members.groups().isEmpty();
     }
@@ -34,15 +34,16 @@ public final class Oracle {
         return this != NONE;
     }
 
-    /** Whether one of these may lead without a follower. */
+    /** True if the oracle can let one of these members lead without a follower. */
     public boolean decidesAmong(Ensemble members) {
         return exists() && suits(members);
     }
 
     /**
-     * Who decides now. Of each pair that this peer belongs to that is this peer alone, if the other is away and the oracle agrees.
+     * Returns the quorums that apply now. In each ensemble of two voters that includes this server, this server is a quorum by itself if
+     * the other voter is absent and the oracle approves.
      *
-     * @param present voters that have to be waited for
+     * @param present matches the voters that this server must wait for
      */
     public Quorums deciders(Quorums quorums, LongPredicate present) {
         if (!exists()) {
@@ -63,8 +64,9 @@ public final class Oracle {
     }
 
     /**
-     * The first epoch behind that one which this peer may lead. Of a pair one has the even epochs and one the odd: each may begin one
-     * without the promise of the other, and two histories with the same zxids could not be told apart.
+     * Returns the first epoch after {@code highest} that this server may lead. With an oracle, one voter uses the even epochs and the other
+     * uses the odd ones. Each voter may start an epoch without the other's promise, and two histories with the same zxids would be
+     * indistinguishable.
      */
     public long epochAfter(long highest, Ensemble members) {
         long next = highest + 1;

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * Parses the value of a {@code server.N} line, from a file, a reconfig request or another server (operations, section 4.1):
- * {@code <host>:<port>:<port>[:<role>][|...][;[<host>:]<port>][;[<host>:]<port>]}. Hosts stay as written.
+ * {@code <host>:<port>:<port>[:<role>][|...][;[<host>:]<port>][;[<host>:]<port>]}. Host names are not resolved or normalized.
  */
 public final class PeerLine {
 
@@ -71,7 +71,7 @@ public final class PeerLine {
         return parts.length == 0 ? new String[] {""} : parts;
     }
 
-    /** Splits at colons, except within the brackets of an IPv6 address. Blanks around a field do not count. */
+    /** Splits at colons, except within the brackets of an IPv6 address. Strips whitespace around each field. */
     private static List<String> fields(String written) throws InvalidMembers {
         String text = written.strip();
         List<String> fields = new ArrayList<>();
