@@ -9,7 +9,7 @@ import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.peer.ZabOptions;
 
 /**
- * This server in an election: what it claims, and what the result says about its data.
+ * Builds this server's candidacy for an election, and uses the result to detect data from another ensemble.
  *
  * <p>Owned by the replica thread.
  */
@@ -38,7 +38,7 @@ final class Candidate implements Promises.Election {
         if (self.configuration().current().isVoter(self.sid())) {
             return Candidacy.Kind.VOTER;
         } else if (self.quorums().isVoter(self.sid())) {
-            return Candidacy.Kind.SUPPORTER; // Without them there may be no quorum of the proposed members.
+            return Candidacy.Kind.SUPPORTER; // Without supporters, the proposed members may have no quorum.
         }
         return self.voter() ? Candidacy.Kind.STRANGER : Candidacy.Kind.OBSERVER;
     }

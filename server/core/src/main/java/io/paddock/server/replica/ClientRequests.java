@@ -40,8 +40,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Takes the requests of this server's clients, passes them to the current role, and responds when their transactions
- * are applied. Requests arrive only while the server serves or holds its clients.
+ * Receives the requests of this server's clients, passes them to the current role, and responds when their transactions are applied.
+ * Requests arrive only while the server serves clients or holds their connections ({@link ConnectionHold}).
  *
  * <p>Owned by the replica thread.
  */
@@ -69,7 +69,7 @@ public final class ClientRequests {
     /** Null unless this server leads. */
     private Sequencer sequencer;
 
-    /** Renewed in each role, because only a server that serves knows all sessions. */
+    /** Recreated in each role, because only a serving server knows all sessions. */
     private SessionIds sessionIds;
 
     private boolean sessionIdsAreCurrent;
@@ -112,7 +112,7 @@ public final class ClientRequests {
 
     // Requests.
 
-    /** A client asks for a new session. The response is a {@link SessionOpened}. */
+    /** Handles a client's request for a new session. The response is a {@link SessionOpened}. */
     public void onOpenSession(ClientConnection connection, int timeoutMs) {
         Tree tree = state.tree();
         if (hold.refusesSessions() || !locals.admitsAnother(self.capacity().get(), tree.heapBytes())) {
@@ -143,18 +143,19 @@ public final class ClientRequests {
         sessionIdsAreCurrent = true;
     }
 
-    /** A client reconnects with the right password. The response is a {@link SessionOpened}. */
+    /** Handles a client that reconnects with the correct password. The response is a {@link SessionOpened}. */
     public void onResumeSession(ClientConnection connection, long id, int timeoutMs) {
         if (!hold.isActive() && locals.tryResume(id, timeoutMs, connection)) {
             attachments.attach(id, connection, timeoutMs);
         } else if (serving != Serving.NOBODY && !hold.refusesSessions()) {
             serving.resumeSession(attachments.beginResumption(id, connection, timeoutMs));
         } else if (readOnly || hold.refusesSessions()) {
-            stream.opened(SessionOpened.elsewhere(connection, id)); // Only a leader knows whether it has expired.
+            // Only a leader knows whether the session has expired.
+            stream.opened(SessionOpened.elsewhere(connection, id));
         }
     }
 
-    /** The session's client was active at this time, by {@link StepTime#nowMs}. */
+    /** Records that the session's client was active at {@code activeMs}, on the clock of {@link StepTime#nowMs}. */
     public void onTouched(long id, long activeMs) {
         if (hold.isActive() || serving.usesMarkers()) {
             attachments.onActive(id, activeMs);
@@ -164,7 +165,7 @@ public final class ClientRequests {
         }
     }
 
-    /** A client sends a write or a sync. The response is an {@link Answer}. */
+    /** Handles a client's write or sync. The response is an {@link Answer}. */
     public void onWrite(WriteRequest request, ClientConnection connection) {
         if (request.type() == OpCode.SYNC) {
             requests.sync(request);
@@ -182,7 +183,7 @@ public final class ClientRequests {
 
     // Responses.
 
-    /** Applies a committed transaction, and responds if a client of this server asked for it. */
+    /** Applies a committed transaction, and responds if a client of this server sent the request. */
     void applyAndRespond(LoggedTxn txn) {
         PendingRequest pending = requests.take(txn);
         List<DeferredRead.Result> readsBefore = pending == null
@@ -199,7 +200,8 @@ public final class ClientRequests {
         long id = txn.header().sessionId();
         OpCode type = txn.header().type();
         if (type == OpCode.CREATE_SESSION && isOwnRequest) {
-            // The client could not ping while it waited. Another server's late report would prolong a dead session.
+            // The client could not ping while it waited. Only this server reports the activity, because a late report
+            // from another server would prolong a dead session.
             serving.touched(id, time.nowMs());
         } else if (type == OpCode.CLOSE_SESSION) {
             stream.closed(id);
@@ -221,7 +223,7 @@ public final class ClientRequests {
             int timeoutMs = outcome.err() == 0 ? state.tree().sessions().getOrDefault(request.sessionId(), 0) : 0;
             stream.opened(new SessionOpened(pending.attachment().connection(), request.sessionId(), timeoutMs));
         } else if (request.origin() != null) {
-            // Decided first: the transaction of another connection cannot be read with this request's operations.
+            // Check this first: another connection's transaction need not match this request's operations.
             boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code()
                     || pending.mayBeOfAnotherConnection(txn.txn(), attachments.lastMarker(request.sessionId()));
             if (request.type() == OpCode.CLOSE_SESSION && pending.isAttached()) {
@@ -246,8 +248,9 @@ public final class ClientRequests {
     }
 
     /**
-     * In an ensemble, only markers fence a connection permanently. With local sessions they do not: a leader takes a
-     * late write of a closed session for the write of a local session.
+     * True if clients may track their writes, which requires that an old connection is fenced permanently. In an ensemble, only session
+     * markers do that. With local sessions, markers are not enough: a leader mistakes a late write of a closed session for a write of a
+     * local session.
      */
     private boolean offersTracking() {
         return (standalone || hold.isActive() || serving.usesMarkers())

@@ -19,15 +19,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps this server's client connections open from the end of one serving role to the start of the next (decision 0016). During a <em>hold</em>,
- * clients read the committed tree, and their writes and syncs wait. Closing a connection is always safe, and this class decides when it is necessary.
- * The same deadlines apply to a server that keeps its role while it is cut off.
+ * Keeps this server's client connections open from the end of one serving role to the start of the next (decision 0016). During a
+ * <em>hold</em>, clients read the committed tree, and their writes and syncs wait. Closing a connection is always safe, and this class
+ * decides when it is necessary. The same deadlines apply to a server that keeps its role while it is cut off from the quorum.
  *
  * <p>Owned by the replica thread.
  */
 final class ConnectionHold {
 
-    /** A connection that opens between two checks can have an earlier deadline than all others. */
+    /** The longest interval between deadline checks. A connection that opens between two checks can have an earlier deadline than all others. */
     private static final long CHECK_INTERVAL_MS_MAX = 100;
 
     private final boolean enabled;
@@ -41,11 +41,11 @@ final class ConnectionHold {
     private Leadership former;
 
     private long formerEpoch;
-    /** The sent writes went straight to the leader, not through an observer master. */
+    /** True if the pending writes were sent directly to the leader, not through an observer master. */
     private boolean sentDirectly;
 
     private long beganMs;
-    /** As of the last tick. */
+    /** True if this server was cut off from the quorum at the last tick. */
     private boolean cutOff;
 
     private int sentWritesAtStart;
@@ -82,12 +82,12 @@ final class ConnectionHold {
     }
 
     /**
-     * Call when everything that the ended role has committed is applied.
+     * Starts or continues a hold. Call only after all commits of the ended role have been applied.
      *
      * @param timeoutsMs the global sessions, with the timeouts that they were created with
      */
     void begin(EnsembleRole ended, Map<Long, Integer> timeoutsMs, LocalSessions locals) {
-        if (!isActive()) { // Otherwise the role ended before its barrier, and has sent no request.
+        if (!isActive()) { // Otherwise the role ended before its barrier completed, and has sent no request.
             former = ended.leadership();
             formerEpoch = RoleMachine.epochOf(ended);
             sentDirectly = isLinkedToLeader(ended);
@@ -97,7 +97,7 @@ final class ConnectionHold {
         cutOff = false;
         requests.hold();
         confirm(ended);
-        // Sessions whose creation an earlier hold dropped never end by a transaction.
+        // If an earlier hold dropped a session's creation, no transaction will ever close that session.
         attachments
                 .all()
                 .removeIf(each -> each.isRevoked()
@@ -122,8 +122,8 @@ final class ConnectionHold {
     }
 
     /**
-     * Extends the {@code ResponseLease}s by what the role has confirmed. Call only when everything committed is applied: a confirmation does not list a
-     * session whose expiry was committed before it.
+     * Extends each {@code ResponseLease} according to the activity that the role has confirmed. Call only after all commits have been
+     * applied, because a confirmation does not list a session whose expiry was already committed.
      */
     void confirm(EnsembleRole role) {
         ReportConfirmation confirmation = role.confirmation();
@@ -154,7 +154,7 @@ final class ConnectionHold {
         }
     }
 
-    /** While the leader confirms reports, only a client's own silence can end its session. */
+    /** While the leader keeps confirming activity reports, a session can expire only if its own client is inactive. */
     private boolean mayBeCutOff(EnsembleRole role) {
         return isActive() || cutOff || role.areReportsOverdue();
     }
@@ -170,7 +170,7 @@ final class ConnectionHold {
         }
     }
 
-    /** Call before this server applies any history of that leadership, which may be null. */
+    /** Call before this server applies any transaction from the next leadership. {@code next} may be null. */
     void onJoining(Leadership next) {
         if (isActive() && (next == null || !(isFormer(next) || next.continuesFrom(formerEpoch)))) {
             abandon(CloseReason.UNSUPPORTED);
@@ -181,7 +181,7 @@ final class ConnectionHold {
         return leadership.firstEpoch() == former.firstEpoch();
     }
 
-    /** A serving role has begun, and its initial history is applied. */
+    /** Called when a serving role has begun and its initial history has been applied. */
     void onServing(EnsembleRole role, Serving serving) {
         if (!isActive()) {
             requests.resume(serving);
@@ -189,17 +189,21 @@ final class ConnectionHold {
         }
         attachments.reportAgain(serving);
         if (isFormer(role.leadership()) && requests.sentWrites() > 0) {
-            // This leader may still commit the sent writes. It may also have been replaced already, and then it never
-            // answers.
+            // This leader may still commit the sent writes. If it has already been replaced, it never responds to the
+            // barrier.
             requests.sendBarrier(serving);
         } else {
             resume(serving);
         }
     }
 
-    /** The leader has answered the barrier, and this server has applied every write that the leader had received before it. */
+    /**
+     * Called when the leader has responded to the barrier, and this server has applied every write that the leader received before the
+     * barrier.
+     */
     void onBarrierPassed(EnsembleRole role, Serving serving) {
-        // A leader ends a server's old link when the new one opens, but only if both are its own links.
+        // A leader closes a server's old connection when the new one opens, but only if both connections go directly to
+        // the leader.
         if (!sentDirectly || !isLinkedToLeader(role)) {
             requests.giveUpSentWrites();
         }
@@ -217,7 +221,7 @@ final class ConnectionHold {
         onEnd.accept(new HoldResult(null, time.memberMs() - beganMs, answered, forwarded));
     }
 
-    /** Ends an active hold and its term. When this returns, no client sees the tree any more. */
+    /** Ends an active hold, and with it the term (the period of serving clients). After this call, no client can read the tree. */
     void abandon(CloseReason reason) {
         if (isActive()) {
             former = null;
@@ -226,7 +230,7 @@ final class ConnectionHold {
         }
     }
 
-    /** The term has ended. */
+    /** Called when the term has ended. Discards all pending requests and connections. */
     void forgetClients() {
         cutOff = false;
         requests.clear();

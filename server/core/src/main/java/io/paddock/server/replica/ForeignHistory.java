@@ -1,12 +1,12 @@
 package io.paddock.server.replica;
 
 /**
- * Whether this server has the data of another ensemble: a majority of the others has followed a leader of an earlier epoch than ours
- * for longer than a leader lasts that has no quorum.
+ * Detects that this server has the data of another ensemble. The evidence is that a majority keeps following a leader whose epoch is older
+ * than this server's, for longer than a leader can last without a quorum.
  *
- * <p>In one ensemble that cannot be. Whoever has the history of an epoch got it when a quorum had promised that epoch, and who has
- * promised it follows no leader of an earlier one again (specification, quorum protocol 8.2). One of the majority that is heard
- * has promised it, so it is not long until there is another leader, or until this server gets to follow.
+ * <p>That cannot happen within one ensemble. A server gets the history of an epoch only after a quorum has promised that epoch, and a
+ * server that has promised it never follows a leader of an earlier epoch again (specification, quorum protocol 8.2). At least one server of
+ * the observed majority has made that promise. So another leader is soon elected, or this server can soon follow.
  *
  * <p>Owned by the replica thread.
  */
@@ -19,21 +19,21 @@ final class ForeignHistory {
     private long lastMs;
     private long lastRound;
 
-    /** @param limitMs more than a leader without a quorum stays, and an election with all that follows takes */
+    /** @param limitMs longer than a leader can last without a quorum, plus the time for an election, discovery and synchronization */
     ForeignHistory(long limitMs) {
         this.limitMs = limitMs;
     }
 
     /**
-     * The election has found that others have a leader in that epoch, or that there is a new one.
+     * Called when an election has found an existing leader or has elected a new one.
      *
-     * @param round of the leader's election. A server that is elected again and again may never have had a quorum
+     * @param round the round in which the leader was elected. A server that is elected repeatedly may never have had a quorum.
      */
     void onFound(long round, long leadersEpoch, long ownEpoch, long nowMs) {
         if (leadersEpoch >= ownEpoch) {
             sinceMs = NEVER;
         } else if (sinceMs == NEVER || round != lastRound || nowMs - lastMs > limitMs / 2) {
-            sinceMs = nowMs; // The first time, or nothing is known of what was between.
+            sinceMs = nowMs; // This is the first observation, or the leader may have changed since the last one.
         }
         lastMs = nowMs;
         lastRound = round;

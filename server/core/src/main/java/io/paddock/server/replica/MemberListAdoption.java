@@ -14,9 +14,9 @@ final class MemberListAdoption {
     private MemberListAdoption() {}
 
     /**
-     * Returns true if the election must not see the notification, because it will restart with other members.
+     * Returns true if the election must not see the notification, because the election will restart with different members.
      *
-     * @param mayAdopt asked only if the sender's list is newer
+     * @param mayAdopt called only if the sender's list is newer
      */
     static boolean tryAdopt(
             Self self, long from, Notification notification, BooleanSupplier mayAdopt, PeerWorld world) {
@@ -31,20 +31,21 @@ final class MemberListAdoption {
             theirs = EnsembleText.read(text);
             proposed = EnsembleText.proposed(text);
         } catch (MalformedRecord unreadable) {
-            return false; // The election complains about it.
+            return false; // The election reports the malformed list.
         }
         if (ours.current().peer(from) != null) {
             ours.learnHosts(theirs);
         }
-        boolean others = !theirs.sameMembers(ours.current());
+        boolean membersDiffer = !theirs.sameMembers(ours.current());
         boolean later = theirs.version() > ours.current().version();
         if (later && !mayAdopt.getAsBoolean()) {
             return true;
         }
         ours.activate(theirs, world);
         if (proposed != null && !ours.current().isVoter(self.sid()) && proposed.isVoter(self.sid())) {
-            ours.propose(proposed, world); // The servers that have logged it may need this server for a quorum.
+            // The servers that have logged the proposal may need this server for a quorum.
+            ours.propose(proposed, world);
         }
-        return later && others;
+        return later && membersDiffer;
     }
 }

@@ -28,10 +28,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Delivers the events of the clock, the disk and the other servers to this server's role, its election and its {@link FailoverPolicy}. After each
- * event, {@link RoleMachine} makes the transitions that are due.
+ * Delivers timer, disk and network events to this server's role, its election and its {@link FailoverPolicy}. After each event,
+ * {@link RoleMachine} makes the transitions that are due.
  *
- * <p>The public events concern only the role. The others reach this class through {@link Replica}, because they can commit
+ * <p>The public event methods affect only the role. The other events reach this class through {@link Replica}, because they can commit
  * transactions or replace the tree.
  *
  * <p>Owned by the replica thread.
@@ -47,7 +47,7 @@ public final class Participation {
     private final FailoverPolicy failover;
     private final RoleMachine machine;
 
-    /** The random generator draws the pauses between elections, so each server needs its own seed. */
+    /** {@code random} determines the pauses between elections, so each server needs its own seed. */
     Participation(
             Self self,
             FastElection election,
@@ -74,7 +74,7 @@ public final class Participation {
         return machine.role();
     }
 
-    /** To be called every few ms. */
+    /** Call every few milliseconds. */
     void onTick() {
         machine.become(role().onTick(nowMs(), world));
         applyFailoverPolicy();
@@ -83,7 +83,7 @@ public final class Participation {
         recovery.onTick(role(), nowMs(), this::send, world);
     }
 
-    /** Returns the members that were lately heard on the other side of a recovery. */
+    /** Returns the members that have recently reported a history that a recovery has separated from this server's. */
     public List<OtherHistories.Server> otherHistories() {
         return recovery.otherHistories(nowMs());
     }
@@ -159,7 +159,7 @@ public final class Participation {
                 && MemberListAdoption.tryAdopt(self, from, heard.notification(), mayAdopt, world);
     }
 
-    /** Whether the election port of that peer can be connected to, as far as is known. */
+    /** Called when the election port of the given peer is found to be reachable or unreachable. */
     public void onReachable(long sid, boolean reachable) {
         if (reachable) {
             failover.onConnected(sid, nowMs());
@@ -198,7 +198,7 @@ public final class Participation {
         });
     }
 
-    /** Every packet that had arrived on this link before {@link PeerWorld#catchUp} has been delivered. */
+    /** Called when every packet that arrived on this connection before {@link PeerWorld#catchUp} has been delivered. */
     public void onCaughtUp(long link) {
         step(current -> current.onCaughtUp(link, nowMs(), world));
     }
@@ -215,18 +215,19 @@ public final class Participation {
             try {
                 return current.onTruncated(nowMs(), world);
             } catch (ProtocolViolation | MalformedRecord e) {
-                return current.onTruncateRefused(nowMs(), world); // What came meanwhile cannot be used.
+                // The packets that arrived during the truncation are invalid.
+                return current.onTruncateRefused(nowMs(), world);
             }
         });
     }
 
-    /** The log has no such transaction, and is as it was. */
+    /** Called when the log does not contain the zxid to truncate to. The log is unchanged. */
     void onTruncateRefused() {
         history.onTruncateRefused();
         step(current -> current.onTruncateRefused(nowMs(), world));
     }
 
-    /** This server's own tree is on disk. For a received tree, call {@link Replica#onSnapshotSaved}. */
+    /** Called when a snapshot of this server's own tree is on disk. For a received snapshot, call {@link Replica#onSnapshotSaved}. */
     public void onSnapshotSaved(long zxid) {
         history.onSnapshotSaved(zxid);
         machine.settle();
@@ -237,17 +238,17 @@ public final class Participation {
         step(role -> role.onEpochsPersisted(nowMs(), world));
     }
 
-    /** The transfer of a snapshot over this link has made progress. */
+    /** Called when a snapshot transfer over this connection has made progress. */
     public void onPartMoved(long link) {
         step(current -> current.onPartMoved(link, nowMs()));
     }
 
-    /** The saving of a snapshot has made progress. */
+    /** Called when writing a snapshot to disk has made progress. */
     public void onDiskMoved() {
         step(current -> current.onDiskMoved(nowMs()));
     }
 
-    /** Moves this observer to that observer master. Returns false, and changes nothing, if it cannot observe there. */
+    /** Moves this observer to the given observer master. Returns false, and changes nothing, if the move is not possible. */
     public boolean tryObserveThrough(long sid) {
         if (!(role() instanceof Observing observing)) {
             return false;
@@ -261,19 +262,19 @@ public final class Participation {
         return true;
     }
 
-    /** Starts to pass the leadership to that server, or to {@link LeaderTransfer#ANY}. Returns null if this server is not the leader. */
+    /** Starts a leadership transfer to the given server, or to {@link LeaderTransfer#ANY}. Returns null if this server is not the leader. */
     public LeaderTransfer transferLeadership(long successor) {
         return role() instanceof Leading leading ? leading.transferTo(successor, nowMs(), world) : null;
     }
 
-    /** Whether this server leads an ensemble that has no other member, and none is proposed. */
+    /** True if this server leads an ensemble that has no other member, and no membership change is pending. */
     public boolean isSoleLeader() {
         return role() instanceof Leading
                 && configuration().current().peers().size() == 1
                 && !configuration().changes();
     }
 
-    /** Ends the leadership. The next election starts with a later event, once the disk is at rest. */
+    /** Ends the leadership. A later event starts the next election, once the disk is idle. */
     void stepDown(String why) {
         machine.stopServing(why);
     }

@@ -8,7 +8,7 @@ import io.paddock.server.zab.history.InvariantViolation;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Where a server is on its way from one leader to the next. {@link #successors} is the table of legal transitions. */
+/** The phases that a server goes through from one leader to the next. {@link #successors} is the table of legal transitions. */
 enum Phase {
     /** The server has started, or has left a role or an election. It has not checked yet what it must wait for. */
     UNATTACHED,
@@ -16,15 +16,15 @@ enum Phase {
     RESUMING_LOG,
     /** The server has failed to lead or to follow, and lets the others elect first (hazard H31). */
     BACKING_OFF,
-    /** The disk finishes its work, so that a vote claims only what a crash would leave (hazards H8 and H9). */
+    /** The server waits for pending disk writes, so that its vote claims only data that would survive a crash (hazards H8 and H9). */
     AWAITING_DISK,
-    /** The election runs. It ends at once if a leader was appointed. */
+    /** An election is in progress. It ends at once if a leader was appointed. */
     ELECTING,
-    /** The server has won, and brings a quorum to its epoch and history. */
+    /** The server has won the election, and is synchronizing a quorum with its epoch and history. */
     ESTABLISHING,
     /** The server serves as the leader. A standalone server needs no election for that. */
     LEADING,
-    /** Another server has won. This server gets its epoch in one role, and its history in the next. */
+    /** Another server has won. This phase spans two roles: discovery of the leader's epoch, and synchronization with its history. */
     JOINING,
     /** The server serves as a follower or an observer. */
     FOLLOWING;

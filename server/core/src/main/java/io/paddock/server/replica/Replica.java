@@ -43,18 +43,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One server's replica. It keeps three parts in step: its role in the ensemble ({@link Participation}), the replicated
- * state ({@link StateMachine}), and its clients' requests ({@link ClientRequests}).
+ * One server's replica. It coordinates three parts: the server's role in the ensemble ({@link Participation}), the replicated state
+ * ({@link StateMachine}), and its clients' requests ({@link ClientRequests}).
  *
- * <p>An event that concerns only the role goes to {@link #participation}, and a request goes to {@link #clients}. The
- * events of this class can commit transactions or replace the tree. A step ends with {@link #applyCommitted} under the
- * tree lock, or {@linkplain #mayApplyLater leaves that to a later step}.
+ * <p>An event that affects only the role goes to {@link #participation}, and a request goes to {@link #clients}. The events that this class
+ * handles can commit transactions or replace the tree. A step ends with {@link #applyCommitted} under the tree lock, or
+ * {@linkplain #mayApplyLater defers that call to a later step}.
  *
  * <p>Owned by the replica thread.
  */
 public final class Replica {
 
-    /** About 10,000 short transactions, which take about 10 ms to apply. */
+    /** The limit on commits whose apply is deferred: about 10,000 short transactions, which take about 10 ms to apply. */
     private static final long DEFERRED_BYTES_MAX = 2 << 20;
 
     private final StepTime time = new StepTime();
@@ -68,7 +68,7 @@ public final class Replica {
     private final ClientRequests clients;
     private final ConnectionHold hold;
 
-    /** Nothing was applied since the role began. */
+    /** True if nothing has been applied since the role began. */
     private boolean roleIsNew;
 
     private boolean stopping;
@@ -161,8 +161,8 @@ public final class Replica {
     }
 
     /**
-     * Whether the tree is the ensemble's, although it may be outdated. A server that has started without data, or has given up its
-     * history, has no such tree until it serves.
+     * True if the tree has the ensemble's data, which may be outdated. False for a server that has started without data or has discarded
+     * its history, until that server serves.
      */
     public boolean hasEnsembleTree() {
         return ensembleTree;
@@ -181,7 +181,7 @@ public final class Replica {
         return state.tree();
     }
 
-    /** Returns the end of the stream, where a new event loop starts to follow. */
+    /** Returns the end of the stream, where a new event loop starts reading. */
     public Applied tail() {
         return state.stream().tail();
     }
@@ -234,7 +234,10 @@ public final class Replica {
         at(nowMs, nowMs, wallMs);
     }
 
-    /** The same with two monotonic clocks: one for timeouts between servers, and one by which sessions and znodes expire. */
+    /**
+     * Sets the wall clock and two separate monotonic clocks: one for timeouts between servers, and one for the expiry of sessions and
+     * znodes.
+     */
     public void at(long memberMs, long sessionMs, long wallMs) {
         time.at(memberMs, sessionMs, wallMs);
     }
@@ -253,7 +256,7 @@ public final class Replica {
         }
     }
 
-    /** A packet has arrived. A SNAP packet arrives only when the snapshot after it has been received. */
+    /** Handles a packet from another server. A SNAP packet is delivered only after the snapshot that follows it has been received. */
     public void onPacket(long link, QuorumPacket packet) {
         if (hold.isActive() && role() instanceof Synchronizing && replacesTree(packet)) {
             hold.abandon(CloseReason.SNAPSHOT);
@@ -262,7 +265,7 @@ public final class Replica {
         clients.serving().afterCommits();
     }
 
-    /** A part of the log of a leader that is not established counts too: the tree will show transactions that may be lost. */
+    /** Log parts from a leader that is not established count too, because the tree will then show transactions that may be lost. */
     private boolean replacesTree(QuorumPacket packet) {
         return packet.type() == PacketType.SNAP
                 || (packet.type() == PacketType.LOG_PART && packet.zxid() == 0)
@@ -271,19 +274,19 @@ public final class Replica {
 
     // The disk.
 
-    /** Sets the level of this server's own disk. It takes effect with the next tick. */
+    /** Sets the free-space level of this server's own disk. The level takes effect with the next tick. */
     public void onDiskLevel(DiskLevel level) {
         capacity.set(
                 new Capacity(capacity.get().treeBytes(), level, capacity.get().windowBytes()));
     }
 
-    /** As a leader, this server proposes only what that limit allows. */
+    /** Sets the limit on the log's growth. As a leader, this server proposes only transactions that fit within the limit. */
     public void limitLog(LogLimit limit) {
         capacity.limitLog(limit);
     }
 
     /**
-     * Lowers a leader's limit on uncommitted transactions below the one from the memory budget, or lifts it back. A follower reports the limit to
+     * Sets a leader's limit on uncommitted transactions, but never above the limit from the memory budget. A follower reports the limit to
      * its leader with the next tick.
      */
     public void limitUncommitted(long bytes) {
@@ -291,14 +294,14 @@ public final class Replica {
         capacity.setWindow(bytes);
     }
 
-    /** The log is on disk up to and including this zxid. */
+    /** Called when the log is on disk up to and including this zxid. */
     public void onLogSynced(long zxid) {
         participation.onLogSynced(zxid);
         clients.serving().afterCommits();
     }
 
     /**
-     * The log now ends at this zxid.
+     * Called when the log has been truncated to this zxid.
      *
      * @param reloaded the tree at that zxid, or null if the current tree shows no later transaction
      */
@@ -310,7 +313,7 @@ public final class Replica {
         participation.onTruncated(zxid);
     }
 
-    /** The log does not contain the zxid that it should end at, and is unchanged. */
+    /** Called when the log does not contain the zxid to truncate to. The log is unchanged. */
     public void onTruncateRefused() {
         ensembleTree = false;
         hold.abandon(CloseReason.SNAPSHOT);
@@ -318,8 +321,8 @@ public final class Replica {
     }
 
     /**
-     * Frees the tree's heap for the tree that the disk is about to deliver. No role begins until then, and operators see an
-     * empty, read-only tree.
+     * Frees the tree's heap to make space for the tree that is being loaded from disk. No role begins until the load finishes, and
+     * operators see an empty, read-only tree meanwhile.
      */
     public void releaseTree() {
         require(!history.atRest() && !mayBeRead(), "the tree is released while it is in use");
@@ -328,7 +331,7 @@ public final class Replica {
         world.runExclusive(state::releaseTree);
     }
 
-    /** The snapshot that this server received is on disk. */
+    /** Called when the snapshot that this server received is on disk. */
     public void onSnapshotSaved(long zxid, Tree received) {
         requireNoHeldClients();
         if (recovery.isSuperseded()) {
@@ -372,8 +375,9 @@ public final class Replica {
     }
 
     /**
-     * Gives an operator's snapshot a zxid above those of this server, and of the server that took it. Its sessions continue, as in ZooKeeper, unless this
-     * server has seen them end: another client may have had their locks since.
+     * Gives an operator's snapshot a zxid that is higher than any zxid of this server and of the server that took the snapshot. The
+     * snapshot's sessions continue, as in ZooKeeper, unless this server has seen them end: another client may have acquired their locks
+     * since.
      */
     public void prepareRestore(Tree given) {
         if (tree().lastZxid() >= given.lastZxid()) {
@@ -412,7 +416,7 @@ public final class Replica {
         hold.abandon(reason);
     }
 
-    /** Shutdown begins. The replica finishes the writes in flight, but expires no session and ignores its learners' requests. */
+    /** Called when shutdown begins. The replica finishes the writes in flight, but expires no session and ignores its learners' requests. */
     public void onStopping() {
         stopping = true;
         clients.serving().onStopping();
@@ -429,7 +433,7 @@ public final class Replica {
 
     // The end of a step.
 
-    /** The step has no more events. */
+    /** Called after the last event of a step. */
     public void onStepEnd() {
         if (role() instanceof Leading leading) {
             leading.onStepEnd(world);
@@ -449,14 +453,14 @@ public final class Replica {
         return mayApplyNext() || state.stream().hasAnswers();
     }
 
-    /** A new leader commits its whole log before it is established. Held clients must not see that until a quorum has it. */
+    /** A new leader commits its whole log before it is established. Held clients must not see those commits until a quorum has them. */
     private boolean mayApplyNext() {
         return history.hasUnapplied() && !(hold.isActive() && role() instanceof Establishing);
     }
 
     /**
-     * Whether {@link #applyCommitted} may wait for a later step. It may not if a decision needs the current tree, as a new
-     * role and a changed quota do. It also may not if many commits are waiting, because the writers must then slow down.
+     * True if {@link #applyCommitted} may be deferred to a later step. Returns false if a decision needs the current tree, for example in a
+     * new role or after a quota change. Also returns false if many commits are waiting, because the writers must then slow down.
      */
     boolean mayApplyLater() {
         return serves()
@@ -517,7 +521,7 @@ public final class Replica {
         private void endServing(EnsembleRole from, EnsembleRole to) {
             boolean holds = hold.isActive() || (!stopping && hold.canFollow(from));
             if (holds || (to instanceof Looking looking && looking.appointed() != Looking.NOBODY)) {
-                applyNow(); // Clients get the responses that are due, such as the response to a reconfig.
+                applyNow(); // Clients get their outstanding responses, such as the response to a reconfig.
             }
             if (holds) {
                 hold.begin(from, tree().sessions(), clients.locals());

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * </ol>
  *
  * <p><b>Deferred apply.</b> If readers hold the tree lock, the driver leaves the commits to a later step. Otherwise one client that
- * lists a million children would stop the log and the other servers. {@link Replica#mayApplyLater} says when that is safe.
+ * lists a million children would stall the log and the other servers. {@link Replica#mayApplyLater} decides when deferring is safe.
  *
  * <p>Deterministic: the caller supplies the inputs, the time and the lock. Owned by the replica thread.
  */
@@ -30,20 +30,20 @@ public final class ReplicaDriver {
         /** Notifies the client event loops that the {@code Applied} stream may have grown. */
         void wakeClientLoops();
 
-        /** Whether the server still serves the clients that connected in this term. */
+        /** True if the server still serves the clients that connected in the given term (period of serving). */
         boolean accepts(long term);
     }
 
-    /** Inputs per step, so that a flood does not keep commits from being applied. */
+    /** The maximum number of inputs per step, so that a flood of inputs does not keep commits from being applied. */
     static final int STEP_INPUTS_MAX = 512;
 
-    /** A step takes no further input after proposing this much, because no proposal is sent before the step ends. */
+    /** A step reads no further input after proposing this many bytes, because no proposal is sent before the step ends. */
     static final long STEP_BYTES = 4 << 20;
 
-    /** A step takes no further input after this many submissions. The log writes them while the next ones are prepared. */
+    /** A step reads no further input after this many submissions. The log writes them while the next ones are prepared. */
     static final int STEP_SUBMISSIONS = 128;
 
-    /** Limits the shutdown: a leader without followers would wait forever for its outstanding proposals. */
+    /** The longest time that shutdown waits for outstanding proposals. A leader without followers would otherwise wait forever. */
     static final long DRAIN_MS = 5_000;
 
     /**
@@ -67,10 +67,10 @@ public final class ReplicaDriver {
     private long nowMs;
     private long nextTickMs = Long.MIN_VALUE;
 
-    /** Not yet handed to the log. */
+    /** The proposals that have not been handed to the log yet. */
     private List<Proposal> appends = new ArrayList<>();
 
-    /** Appended in the current step. */
+    /** The size of the proposals that were appended in the current step. */
     private long appendedBytes;
 
     private boolean deferring;
@@ -93,7 +93,7 @@ public final class ReplicaDriver {
         this.listener = listener;
     }
 
-    /** How often a replica needs a tick. */
+    /** Returns the interval in ms at which a replica needs a tick. */
     public static long tickIntervalMs(int tickTimeMs, boolean inEnsemble) {
         long intervalMs = Math.max(1, tickTimeMs / TICKS_PER_TICK_TIME);
         return inEnsemble ? Math.min(intervalMs, ENSEMBLE_TICK_INTERVAL_MS_MAX) : intervalMs;
@@ -111,9 +111,9 @@ public final class ReplicaDriver {
     /**
      * Runs one step. The caller runs the next one when an input is waiting, and at {@link #nextTickMs} at the latest.
      *
-     * @param inputs removes and returns the oldest input, or returns null; the step may leave some
+     * @param inputs removes and returns the oldest input, or returns null if there is none; the step may leave inputs for the next step
      * @param monotonicMs the clock for ticks and for timeouts between servers
-     * @param sessionMs the monotonic clock by which sessions and znodes expire; differs from {@code monotonicMs} only in tests
+     * @param sessionMs the monotonic clock for the expiry of sessions and znodes; differs from {@code monotonicMs} only in tests
      * @param wallMs the wall clock, for transactions
      */
     public void step(Supplier<ReplicaInput> inputs, long monotonicMs, long sessionMs, long wallMs) {
@@ -136,7 +136,7 @@ public final class ReplicaDriver {
         return nextTickMs;
     }
 
-    /** Whether a {@link ReplicaInput.Stop} was taken, and the earlier writes are applied or their time is up. */
+    /** True if a {@link ReplicaInput.Stop} was processed, and the earlier writes have been applied or have timed out. */
     public boolean isStopped() {
         return stopping && (replica.outstanding() == 0 || nowMs > stopDeadlineMs);
     }

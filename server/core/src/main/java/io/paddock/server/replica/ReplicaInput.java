@@ -19,6 +19,6 @@ public sealed interface ReplicaInput {
     /** An action that runs inside a step: packets from other servers, a finished disk operation or an operator's query. */
     record Event(Runnable action) implements ReplicaInput {}
 
-    /** Shutdown begins. The replica finishes the writes in flight and drops later requests. */
+    /** Starts the shutdown. The replica finishes the writes in flight and drops later requests. */
     record Stop() implements ReplicaInput {}
 }

@@ -31,11 +31,11 @@ import java.util.Random;
  */
 final class RoleMachine {
 
-    /** Notified of each new role, within the step that brings it. */
+    /** Notified of each new role, in the same step as the role change. */
     interface Listener {
         void transition(EnsembleRole from, EnsembleRole to);
 
-        /** The role continues in the next epoch. */
+        /** Called when the role continues in the next epoch. */
         void goesOn(EnsembleRole role);
     }
 
@@ -59,7 +59,7 @@ final class RoleMachine {
     /** The epoch in which this server last led or followed. */
     private long servedEpoch;
 
-    /** The revision of the configuration that the election has. */
+    /** The revision of the configuration that was last passed to the election. */
     private int revision;
 
     RoleMachine(
@@ -119,8 +119,8 @@ final class RoleMachine {
     // The phases.
 
     /**
-     * A voter forgets proposed members that are not in its log, because they need not agree to a leader. A server that votes only among the proposed
-     * members remembers them, because the others may need its vote.
+     * A voter forgets a proposed member list that is not in its log, because a leader does not need a quorum of that list. A server that is
+     * a voter only in the proposed list keeps it, because the other servers may need its vote.
      */
     private void whileWaiting() {
         if (history.atRest() && candidate.kind() == Candidacy.Kind.VOTER) {
@@ -129,7 +129,7 @@ final class RoleMachine {
         updateElectionMembers();
     }
 
-    /** Enters the phase of the first thing that this server must wait for, or starts the election if there is none. */
+    /** Enters the first waiting phase that applies, or starts the election if this server has nothing to wait for. */
     private boolean tryStartElection() {
         if (standalone) {
             become(Leading.alone(self, nowMs()));
@@ -167,8 +167,8 @@ final class RoleMachine {
         boolean hasNewMembers = updateElectionMembers();
         if (outcome instanceof ElectionOutcome.Elected elected) {
             onElected(elected);
-        } else if (outcome instanceof ElectionOutcome.BeginsAnew anew) {
-            String without = anew.unheard().isEmpty() ? "" : ", and " + anew.unheard() + " do not respond";
+        } else if (outcome instanceof ElectionOutcome.BeginsAnew newEnsemble) {
+            String without = newEnsemble.unheard().isEmpty() ? "" : ", and " + newEnsemble.unheard() + " do not respond";
             history.begin(world);
             lookAgain("starting a new ensemble: no other voter has data either" + without);
         } else if (hasNewMembers) {
@@ -234,12 +234,15 @@ final class RoleMachine {
     private void updateWithheldVote() {
         String change = withheldVote.update(phase, nowMs());
         if (change != null) {
-            election.takeOutcome(); // The server has decided with the claim that it has just changed.
+            election.takeOutcome(); // Discard the outcome, because it was based on this server's previous candidacy.
             lookAgain(change);
         }
     }
 
-    /** A server that serves leaves its role first. A later call forgets the data, once the disk is at rest. */
+    /**
+     * Discards data that a recovery has replaced. A serving server first leaves its role; a later call discards the data when the disk is
+     * idle.
+     */
     void dropSupersededData() {
         String objection = self.guard().objectionToOwnData();
         if (objection == null) {
@@ -290,7 +293,8 @@ final class RoleMachine {
         if (next instanceof Looking looking) {
             election.suspend();
             if (looking.silent() != Looking.NOBODY) {
-                election.onReachable(looking.silent(), false, nowMs(), port); // Its vote is not waited for.
+                // The election must not wait for that server's vote.
+                election.onReachable(looking.silent(), false, nowMs(), port);
             }
             if (!looking.failed()) {
                 masters.beginAnew();

@@ -19,79 +19,79 @@ record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
         log.accept(proposal);
     }
 
-    /** It begins with its only role. */
+    /** Does nothing, because a standalone server never changes its role after startup. */
     @Override
     public void transition(EnsembleRole from, EnsembleRole to) {}
 
     @Override
     public void goesOn(EnsembleRole role) {}
 
-    /** Only before it serves: nobody reads the tree yet. */
+    /** Needs no lock: it is called only before the server serves, so the tree has no readers yet. */
     @Override
     public void runExclusive(Runnable change) {
         change.run();
     }
 
-    /** There is no other tree that this one could differ from. */
+    /** Does nothing, because there is no other replica that this tree could diverge from. */
     @Override
     public void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs) {}
 
     @Override
     public void dial(long sid) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void send(long link, QuorumPacket packet) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void sendSnapshot(long link, long label) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void unlink(long link, String why) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void catchUp(long link) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void notify(long sid, Notification notification) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void foreignHistory(long leader, long epoch, long ownEpoch) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void configured(Configuration configuration) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void truncate(long zxid) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void persistEpochs(long acceptedEpoch, long currentEpoch) {
-        throw nobody();
+        throw unsupported();
     }
 
     @Override
     public void saveSnapshot(long link, long zxid) {
-        throw nobody();
+        throw unsupported();
     }
 
-    private static IllegalStateException nobody() {
+    private static IllegalStateException unsupported() {
         return new IllegalStateException("a standalone server does not support ensemble operations");
     }
 }

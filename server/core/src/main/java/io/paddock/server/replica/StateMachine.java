@@ -33,10 +33,10 @@ final class StateMachine {
     private Tree tree;
     private Apply apply;
 
-    /** The time of the last transaction, as far as it is known. */
+    /** The time of the last transaction, if known. */
     private long lastTxnTimeMs;
 
-    /** The latest time of any known transaction: session ids derive from the clock, however wrong the clock was. */
+    /** The latest time of any known transaction. Session IDs derive from the wall clock, so this time counts even if the clock was wrong. */
     private long newestTimeMs;
 
     StateMachine(Tree tree, Beginning beginning, DigestCheck check, ReplicaListener listener) {

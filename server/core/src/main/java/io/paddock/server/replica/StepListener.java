@@ -5,21 +5,21 @@ import io.paddock.server.replica.stream.Applied;
 /** Observes the phases of a {@link ReplicaDriver}'s step, for metrics. Must not block or change the replica. */
 public interface StepListener {
 
-    /** The driver took this batch from its inputs. */
+    /** Called when the driver has taken this batch from its inputs. */
     default void onTaken(ReplicaInput.Requests batch) {}
 
-    /** The driver took the last input of a step that had submissions. */
+    /** Called after the last input of a step that had submissions. */
     default void onPrepared(int submissions) {}
 
-    /** The step has something to apply, and asks for the tree lock next. */
+    /** Called when the step has something to apply, just before it acquires the tree lock. */
     default void onApplyStart() {}
 
-    /** Readers hold the tree lock, so this step leaves its commits to a later step. */
+    /** Called when the step defers its commits to a later step, because readers hold the tree lock. */
     default void onApplyDeferred() {}
 
-    /** The driver got the tree lock that it first tried to get so many ms ago. */
+    /** Called when the driver has applied deferred commits. {@code deferredMs} is the time since its first attempt to get the tree lock. */
     default void onDeferralEnded(long deferredMs) {}
 
-    /** The step applied its commits and notified the client event loops. */
+    /** Called when the step has applied its commits and notified the client event loops. */
     default void onApplied(Applied applied) {}
 }

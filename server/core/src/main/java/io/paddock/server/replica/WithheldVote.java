@@ -8,28 +8,30 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 
 /**
- * Decides when a voter that has lost the end of its log takes part in an election after all (hazard H42). It starts as a server without data, and
- * usually a leader restores it. There are two exceptions.
+ * Decides when a voter that has lost the end of its log takes part in an election (hazard H42). Such a voter normally withholds its log: it
+ * acts as a server without data, until a leader restores it. There are two exceptions.
  *
- * <p><b>It is a candidate</b> if it is ahead of an intact quorum, which would otherwise replace newer data with older data.
+ * <p><b>The server becomes a candidate</b> if it is ahead of a quorum with complete logs, which would otherwise replace newer data with
+ * older data.
  *
  * <ol>
- *   <li>It must be ahead in the order of votes and by its last zxid, because its epoch may stand for transactions that it has lost.
+ *   <li>It must be ahead both in the order of votes and by its last zxid, because its epoch may imply transactions that it has lost.
  *   <li>It starts at once, because ZooKeeper and earlier releases wait only 200 ms for a better vote.
- *   <li>It withholds its log again as soon as another candidate is better, so it never vouches for another leader.
- *   <li>Its attempts are limited in time and number, because its vote keeps the intact quorum from electing a leader.
+ *   <li>It withholds its log again as soon as another candidate is better, so it never supports another leader.
+ *   <li>Its attempts are limited in time and number, because its vote keeps that quorum from electing a leader.
  * </ol>
  *
- * <p><b>It is a voter</b> if there is no intact quorum. Servers that were all copied while they ran would otherwise never get a leader.
+ * <p><b>The server becomes a voter</b> if no quorum has complete logs. Otherwise an ensemble whose data directories were all copied from
+ * running servers would never get a leader.
  *
  * <ol>
  *   <li>Every voter must be looking, because an absent one may have the lost transactions.
- *   <li>The voters that can vote must be no quorum. Waiting then gains nothing.
- *   <li>The server waits a moment longer. Other voters in the same position must see rule 2 hold too, so that all histories are compared.
- *   <li>The server then decides only after it has heard every voter again, because the messages behind rule 1 may be old.
+ *   <li>The voters that can vote must not form a quorum. Waiting then gains nothing.
+ *   <li>The server waits briefly, so that other voters in the same position also see condition 2 hold. All histories are then compared.
+ *   <li>The server decides only after it has received a new vote from every voter, because the messages that showed condition 1 may be old.
  * </ol>
  *
- * <p>Votes may be old or second-hand, so discovery checks the winner again. {@code Promises} has that argument.
+ * <p>Votes may be old or second-hand, so discovery checks the winner again. See {@code Promises} for the safety argument.
  *
  * <p>Owned by the replica thread.
  */
@@ -37,10 +39,10 @@ final class WithheldVote {
 
     private static final long WAIT_MS = 200;
 
-    /** Much longer than an election takes. A discovery that has begun has its own timeouts. */
+    /** The time limit of one candidacy; much longer than an election takes. Once discovery has begun, its own timeouts apply. */
     private static final long CANDIDACY_MS = 3_000;
 
-    /** An attempt can fail by chance, for example if a voter restarts. */
+    /** More than 1, because an attempt can fail by chance, for example if a voter restarts. */
     private static final int CANDIDACIES_MAX = 3;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -62,10 +64,10 @@ final class WithheldVote {
 
     /** Call after each event, before acting on the election's outcome. Returns why the election must start again, or null. */
     String update(Phase phase, long nowMs) {
-        boolean looks = phase == Phase.ELECTING;
+        boolean isElecting = phase == Phase.ELECTING;
         if (history.disclosure() == Disclosure.AS_CANDIDATE) {
-            return phase == Phase.ESTABLISHING ? null : tryWithdraw(looks, nowMs);
-        } else if (!history.isWithheld() || !looks) {
+            return phase == Phase.ESTABLISHING ? null : tryWithdraw(isElecting, nowMs);
+        } else if (!history.isWithheld() || !isElecting) {
             dueMs = NEVER;
         } else if (candidacies < CANDIDACIES_MAX && isAheadOfIntactQuorum()) {
             dueMs = NEVER;
@@ -81,8 +83,8 @@ final class WithheldVote {
         return null;
     }
 
-    private String tryWithdraw(boolean looks, long nowMs) {
-        boolean isBeaten = looks && election.vote().leader() != self.sid();
+    private String tryWithdraw(boolean isElecting, long nowMs) {
+        boolean isBeaten = isElecting && election.vote().leader() != self.sid();
         if (!isBeaten && nowMs < candidacyEndsMs) {
             return null;
         }
@@ -107,7 +109,7 @@ final class WithheldVote {
         return nowMs >= dueMs;
     }
 
-    /** The others may have logged a reconfig that this log lacks. */
+    /** The other voters may have logged a reconfig that this server's log lacks. */
     private boolean othersAreQuorum() {
         return self.quorums().isQuorum(this::votesWithData)
                 && logs.areQuorumOfProposals(self.configuration().current(), this::votesWithData);
