@@ -1,6 +1,6 @@
 package io.paddock.server.replica.connection;
 
-/** The claim of one connection of this server to its session. Owned by the replica thread. */
+/** Binds one client connection of this server to its session. Owned by the replica thread. */
 public final class Attachment {
 
     private final long sessionId;
@@ -14,7 +14,7 @@ public final class Attachment {
     private boolean revoked;
     private boolean expiring;
 
-    /** @param nowMs when the client asked for the session; if it gets the session, that lasts for a timeout from then */
+    /** @param nowMs when the client requested the session; if the request succeeds, the session lasts at least one timeout from that time */
     public Attachment(
             long sessionId, ClientConnection connection, int timeoutMs, long nowMs, ResponseLease.OfServer server) {
         this.sessionId = sessionId;
@@ -37,7 +37,7 @@ public final class Attachment {
         return timeoutMs;
     }
 
-    /** {@link SessionMarker#NO_TOKEN} until a leader with markers has accepted the connection. */
+    /** Returns the fencing token, or {@link SessionMarker#NO_TOKEN} until a leader that writes markers has accepted the connection. */
     public long token() {
         return token;
     }
@@ -68,34 +68,34 @@ public final class Attachment {
         return lastMarker;
     }
 
-    /** The client was active at that time, and a leader with a quorum knows it. */
+    /** Records that the client was active at {@code activeMs}, and that a leader with a quorum knows this. */
     public void onConfirmed(long activeMs) {
         confirmedMs = Math.max(confirmedMs, activeMs);
         lease.extendTo(responseDeadlineMs());
     }
 
-    /** A client that gets its last frame then gives up before the session can expire. */
+    /** A client that receives its last frame at this time abandons the connection before the session can expire. */
     private long responseDeadlineMs() {
         return confirmedMs + timeoutMs / 3;
     }
 
-    /** When a held connection must be closed. The client then has a third of its timeout to reach another server. */
+    /** Returns the time at which a held connection must be closed. The client then has a third of its timeout to reach another server. */
     public long holdDeadlineMs() {
         return expiring ? Long.MIN_VALUE : confirmedMs + 2L * timeoutMs / 3;
     }
 
-    /** From now on, no further write of the connection may reach a leader. */
+    /** Revokes the connection's use of the session. From now on, no write from the connection may reach a leader. */
     public void revoke() {
         revoked = true;
         lease.freeze();
     }
 
-    /** A client that has closed its session trusts it no longer, and should get its last responses. */
+    /** Removes the response deadline. A client that has closed its session no longer relies on it, and should get its last responses. */
     public void onClosedByClient() {
         lease.extendTo(Long.MAX_VALUE);
     }
 
-    /** The leader has proposed the session's expiry. The connection closes with that commit, or when this server loses the leader. */
+    /** Called when the leader has proposed the session's expiry. The connection closes on that commit, or when this server loses the leader. */
     public void onExpiring() {
         expiring = true;
         lease.freeze();

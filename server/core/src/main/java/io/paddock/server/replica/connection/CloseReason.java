@@ -1,6 +1,6 @@
 package io.paddock.server.replica.connection;
 
-/** Why a client connection was not kept. Each name is the key of a metric. */
+/** Why a client connection was closed instead of kept open. Each name is the key of a metric. */
 public enum CloseReason {
     SESSION_MOVED("the session continues on another connection"),
     UNSUPPORTED("a leader is ZooKeeper or an older release, or paddock.keepConnections is false"),

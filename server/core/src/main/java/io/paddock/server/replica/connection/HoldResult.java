@@ -1,11 +1,10 @@
 package io.paddock.server.replica.connection;
 
 /**
- * How a hold ended.
+ * The result of a hold, the period in which a server keeps its client connections open during a leader change.
  *
- * @param closeReason null if the server serves its connections again; otherwise the server must close all of them at
- *     once
- * @param writesAnswered writes that were found in the new history
- * @param writesForwarded writes that were sent to the former leader, and now again to the new one
+ * @param closeReason null if the server serves its connections again; otherwise the server must close all of them at once
+ * @param writesAnswered the number of pending writes that were found in the new history
+ * @param writesForwarded the number of writes that had been sent to the former leader, and were sent again to the new leader
  */
 public record HoldResult(CloseReason closeReason, long durationMs, int writesAnswered, int writesForwarded) {}

@@ -1,18 +1,21 @@
 package io.paddock.server.replica.connection;
 
 /**
- * Identifies a client connection, and says until when the server may send anything on it (G6). A client trusts its session for two thirds of its timeout
- * after each frame, and may never learn that its connection was closed. So a server that may be cut off sends nothing once a third of the timeout has
- * passed since the client's last confirmed activity.
+ * Identifies a client connection, and holds the deadline for sending anything on it (G6). A client assumes that its session is alive for
+ * two thirds of its timeout after each frame, and may never notice that its connection was closed. So a server that may be cut off from the
+ * quorum sends nothing once a third of the timeout has passed since the client's last confirmed activity.
  *
- * <p>The replica thread writes, and the connection's event loop reads. The loop compares with its own clock, so a lease also ends while the replica is
- * paused. Times are those of {@code StepTime.nowMs}.
+ * <p>The replica thread writes the deadline, and the connection's event loop reads it. The event loop compares it with its own clock, so a
+ * lease also expires while the replica thread is paused. All times are on the clock of {@code StepTime.nowMs}.
  */
 public final class ResponseLease implements ClientConnection {
 
-    /** Shared by the connections of one term. */
+    /** The state that is shared by all connections of one term (period of serving). */
     public static final class OfServer {
-        /** Until then the server counts as connected to a quorum. An idle client's activity is older than a third of its timeout even then. */
+        /**
+         * Until this time, the server counts as connected to a quorum and may respond on every connection. This is needed because an idle
+         * client's last confirmed activity can be older than a third of its timeout even on a healthy server.
+         */
         private volatile long connectedUntilMs = Long.MAX_VALUE;
 
         public void connectedUntil(long ms) {
@@ -21,7 +24,7 @@ public final class ResponseLease implements ClientConnection {
     }
 
     private volatile long untilMs = Long.MAX_VALUE;
-    /** Null before the replica knows the connection, and after {@link #freeze}. */
+    /** Null until the replica has registered the connection, and after {@link #freeze}. */
     private volatile OfServer server;
 
     public boolean allowsOutput(long nowMs) {
@@ -40,7 +43,10 @@ public final class ResponseLease implements ClientConnection {
         }
     }
 
-    /** The connection is about to close. Later confirmations say nothing about its session, and must not release its withheld output. */
+    /**
+     * Stops extending the lease, because the connection is about to close. Later confirmations do not cover its session, and must not
+     * release its withheld output.
+     */
     void freeze() {
         if (server != null) {
             extendTo(server.connectedUntilMs);

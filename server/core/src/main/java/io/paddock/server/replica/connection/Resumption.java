@@ -25,7 +25,7 @@ public record Resumption(Attachment attachment) implements WriteRequest.Origin {
         return new SessionOpened(attachment.connection(), sessionId(), 0);
     }
 
-    /** The session may have ended while its client waited. */
+    /** Returns the response to the client. It is a refusal if the session ended while the client waited. */
     public SessionOpened outcome(Tree tree) {
         return tree.sessions().containsKey(sessionId())
                 ? new SessionOpened(attachment.connection(), sessionId(), timeoutMs(), attachment.awaitsMarker())

@@ -15,12 +15,15 @@ import io.paddock.server.txn.TxnHeader;
  */
 public final class SessionMarker {
 
-    /** Client libraries use only a few small negative xids. A client that sends this one can only close its own connection. */
+    /**
+     * The cxid of a marker. Client libraries use only a few small negative xids. A client that sends this xid can only close its own
+     * connection.
+     */
     public static final int CXID = TxnHeader.SESSION_MARKER_CXID;
 
     /** The token of the connection that created its session. */
     public static final long FIRST_TOKEN = 0;
-    /** ZooKeeper's value in the zxid of a REQUEST. The leader then checks which server the write comes from. */
+    /** The value that ZooKeeper sends as the zxid of a REQUEST. Without a token, the leader checks which server the write comes from. */
     public static final long NO_TOKEN = -1;
 
     private SessionMarker() {}

@@ -1,6 +1,6 @@
 /**
- * A client connection as the replica sees it: its claim to a session ({@link Attachment}), the marker that fences its
- * predecessor, its lease, and why it ends.
+ * The replica's view of a client connection: its binding to a session ({@link Attachment}), the marker that fences the session's previous
+ * connection, its lease, and the reasons for closing it.
  *
  * <p><b>Owner:</b> the replica thread. The event loops receive the immutable records and read the {@link
  * ResponseLease}. <b>Uses:</b> no other part of {@code replica}.
