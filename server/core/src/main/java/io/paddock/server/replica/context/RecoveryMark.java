@@ -7,8 +7,9 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.history.RecoveryId;
 
 /**
- * What a tree records about recoveries and restores, in the stat of {@code /zookeeper/quota}. So the record is atomic with a snapshot, and ZooKeeper
- * and earlier releases pass it on. No digest covers that znode, and no client can delete it or change its czxid or ctime.
+ * Records recoveries and restores in the tree, in the stat of {@code /zookeeper/quota}. The record is therefore written atomically with a
+ * snapshot, and ZooKeeper and earlier releases preserve it. No digest covers that znode, and no client can delete it or change its czxid or
+ * ctime.
  */
 public final class RecoveryMark {
 
@@ -32,7 +33,7 @@ public final class RecoveryMark {
         tree.makeNewest(findOrAdd(tree, ZNODE), Zxid.of(recovery.epoch(), 0), recovery.stamp());
     }
 
-    /** Records that the tree replaces a history at its last zxid, and the last time at which that history is known. */
+    /** Records that the tree replaces a history as of the tree's last zxid. {@code knownUntilMs} is the latest known time of that history. */
     public static void markRestored(Tree tree, long knownUntilMs) {
         int node = findOrAdd(tree, ZNODE);
         tree.setData(node, tree.data(node), tree.version(node), tree.lastZxid(), knownUntilMs);

@@ -4,8 +4,8 @@ package io.paddock.server.replica.context;
 public enum SessionScope {
     /** All servers. */
     GLOBAL,
-    /** The server that it was opened at. It can own no ephemerals. */
+    /** Only the server that opened the session. The session cannot own ephemeral znodes. */
     LOCAL,
-    /** The server that it was opened at, until it wants an ephemeral: then all. */
+    /** Only the server that opened the session, until the client creates an ephemeral znode. The session then becomes global. */
     LOCAL_UNTIL_EPHEMERAL
 }
