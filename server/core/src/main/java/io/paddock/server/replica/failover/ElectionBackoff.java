@@ -10,38 +10,41 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.Random;
 
 /**
- * The pause before the next election, after this server has failed to lead or to follow (hazard H31). It grows with each failure. It is longest
- * for a server that was elected in vain, so that the others elect a server that they can reach.
+ * The pause before the next election, after this server has failed to lead or to follow (hazard H31). The pause grows with each failure. It
+ * is longest for a server that was elected but got no quorum of followers, so that the others elect a server that they can reach.
  *
  * <p>Owned by the replica thread.
  */
 public final class ElectionBackoff {
     private static final long PAUSE_MS_MIN = 20;
-    /** For one that was elected and got no quorum: longer than the others need to elect somebody else meanwhile. */
+    /** The base pause of a server that was elected but got no quorum. Longer than the other servers need to elect another leader. */
     private static final long ELECTED_PAUSE_MS_MIN = 320;
     /** Even half of this pause outlasts the other servers' pauses, so they can elect a leader without this server. */
     private static final long ELECTED_PAUSE_MS_MAX = 2_000;
-    /** Shorter than the time for which an election waits for a better vote. */
+    /** The longest pause if no leader can be established without this server. Shorter than an election's wait for a better vote. */
     private static final long NEEDED_PAUSE_MS_MAX = 150;
-    /** In units of {@link ZabOptions#joinSilenceMs}. It outlasts a voter that waits briefly for this server. */
+    /**
+     * How long a leader that timed out without a quorum stays out of elections, in units of {@link ZabOptions#joinSilenceMs}. Longer than a
+     * voter's brief wait for this server.
+     */
     private static final int UNREACHED_PAUSE_SILENCES = 4;
-    /** After this many failures in a row, the pause stops growing, and an attempt ends with its first connection. */
-    private static final int FAILURES_OFTEN = 5;
+    /** After this many consecutive failures, the pause stops growing, and an attempt to join a leader tries only one connection. */
+    private static final int FAILURES_MAX = 5;
 
     private final Self self;
     private final FastElection election;
     private final Random random;
-    /** Failures in a row. */
+    /** The number of consecutive failures. */
     private int failures;
-    /** Whether this server was elected in vain since it last served. */
+    /** True if this server was elected but got no quorum, at least once since it last served. */
     private boolean electedInVain;
 
     private long lookingSinceMs;
     private long lookAtMs;
-    /** Until then, this server stays out of elections while the other voters can elect a leader. */
+    /** Until this time, this server stays out of elections as long as the other voters can elect a leader. */
     private long abstainUntilMs;
 
-    /** @param random draws the pauses: give it a seed of its own */
+    /** @param random determines the pauses, so each server needs its own seed */
     public ElectionBackoff(Self self, FastElection election, Random random, long nowMs) {
         this.self = self;
         this.election = election;
@@ -53,7 +56,7 @@ public final class ElectionBackoff {
 
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {
         if (next instanceof Looking looking) {
-            failures = looking.failed() ? Math.min(failures + 1, FAILURES_OFTEN) : 0;
+            failures = looking.failed() ? Math.min(failures + 1, FAILURES_MAX) : 0;
             electedInVain |= last instanceof Establishing;
             long pauseMs = pauseMsAfter(last, nowMs);
             lookingSinceMs = nowMs;
@@ -73,7 +76,7 @@ public final class ElectionBackoff {
     }
 
     public boolean hasFailedOften() {
-        return failures >= FAILURES_OFTEN;
+        return failures >= FAILURES_MAX;
     }
 
     public boolean wasElectedInVain() {
@@ -84,7 +87,10 @@ public final class ElectionBackoff {
         return self.quorums().isQuorum(this::isOtherAvailableVoter);
     }
 
-    /** The others may be enough to elect a leader, but not to establish it (hazard H54). Pauses could then alternate for minutes. */
+    /**
+     * The other voters may be enough to elect a leader, but not to establish it (hazard H54). With long pauses, the required servers could
+     * then miss each other for minutes.
+     */
     private boolean isNeededToEstablish() {
         return !self.guard().mayEstablish(this::isOtherAvailableVoter)
                 && self.quorums().isVoter(self.sid())

@@ -15,17 +15,18 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.Set;
 
 /**
- * Decides when this server leaves a silent leader before {@code syncLimit} or {@code initLimit}, and when its held clients should try another
- * server. Silence is only a suspicion: the server keeps its connection to the leader until leaving gains something (decision 0018).
+ * Decides when this server leaves an unresponsive leader before {@code syncLimit} or {@code initLimit}, and when its held clients should
+ * try another server. Missing heartbeats only make the leader a suspect: the server stays connected to the leader until leaving has a
+ * benefit (decision 0018).
  *
  * <p>Owned by the replica thread.
  */
 public final class FailoverPolicy {
-    /** A server that can reach a leader has joined it long before this. */
+    /** A server that can reach a leader joins it in much less than this time. */
     private static final long REJOIN_MS = 3_000;
-    /** Long enough for the votes of the servers that have reached {@code syncLimit} at the same time. */
+    /** Long enough to receive the votes of the other servers that reached {@code syncLimit} at the same time. */
     private static final long FIRST_VOTES_MS = 500;
-    /** Three epochs are written one after the other, and then the first transaction. */
+    /** An election writes three epochs one after the other, and then the first transaction. */
     private static final int FSYNCS_PER_ELECTION = 4;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -38,24 +39,24 @@ public final class FailoverPolicy {
 
     /** Null unless this server suspects its leader. */
     private LeaderContact suspicion;
-    /** When the leader's last chance to respond ends. */
+    /** The deadline for the leader's response to the final probe. */
     private long failoverAtMs = NEVER;
 
-    /** The length of the silence when the leader first responded over a new connection. */
+    /** How long the leader had been silent when it first responded over a new election connection. */
     private long answeredAfterMs = NEVER;
 
     private JoinAttempt attempt;
     private boolean joinsBriefly;
-    /** The last leader that this server has left for its silence while joining it, since this server last served. */
+    /** The last leader that timed out while this server was joining it. Reset when this server serves. */
     private long silentLeader = Looking.NOBODY;
     /** Whether the last wait for that leader took a full {@code initLimit}. */
     private boolean waitedInFull;
 
-    /** When held clients move, if a better server is known. */
+    /** The time from which held clients are disconnected if a working server is known. */
     private long moveClientsAtMs;
-    /** When ZooKeeper would have closed their connections, or a little later. */
+    /** The time at which ZooKeeper would have closed the held connections, or slightly later. */
     private long holdEndsMs;
-    /** The leader that this server last followed, until a candidate other than that one has failed. */
+    /** The leader that this server last followed. Cleared when an attempt to join a different candidate has failed. */
     private long formerLeader = Looking.NOBODY;
     /** Whether a quorum has been electing since this server last served. */
     private boolean sawElection;
@@ -104,14 +105,16 @@ public final class FailoverPolicy {
             return null;
         }
         if (!options.keepConnections() || learner.leadership() == null) {
-            return ""; // Without confirmed reports, only leaving closes the connections before their sessions can
-            // expire.
+            // Without confirmed reports, leaving is the only way to close the client connections before their sessions
+            // can expire.
+            return "";
         } else if (probe.knowsLaterEpoch(learner.epoch(), nowMs)) {
             return ", and the ensemble has a later epoch";
         }
-        // TCP at most doubles its wait, so a connection that is alive has recovered by then.
+        // TCP at most doubles its retransmission timeout, so a live connection would have recovered by now.
         boolean isLinkDead = (cutOffMs - REJOIN_MS) / 2 >= answeredAfterMs;
-        // An observer can simply take another master. A follower waits, because its connection may be about to recover.
+        // An observer can simply switch to another master. A follower waits, because its connection may be about to
+        // recover.
         boolean hasWaited = !learner.master().leads() || cutOffMs >= options.silenceMs() + REJOIN_MS;
         if (hasWaited && probe.reachesWorkingVoter(nowMs)) {
             return ", and the ensemble works without this server";
@@ -134,18 +137,18 @@ public final class FailoverPolicy {
             answeredAfterMs = NEVER;
             probe.begin(nowMs - silentMs);
         }
-        // A server votes only when its disk is at rest.
+        // A server votes only when its disk is idle.
         boolean isReady = self.voter() && self.history().atRest() && silentMs >= electionMs();
         suspicion = isReady ? LeaderContact.READY_TO_LEAVE : LeaderContact.SILENT;
         probe.ask(nowMs);
     }
 
-    /** What an election would cost, if all disks are like this server's. */
+    /** Returns the estimated duration of an election, assuming that all disks are as fast as this server's. */
     private long electionMs() {
         return FSYNCS_PER_ELECTION * fsync.ms();
     }
 
-    /** The looking voters may need this server for a quorum, so it must not wait for a leader that they have abandoned (hazard H17). */
+    /** The looking voters may need this server for a quorum, so this server must not wait for a leader that they have abandoned (hazard H17). */
     private Looking tryLeave(Joining role, long nowMs) {
         if (role.waitingSinceMs() == Joining.NOT_WAITING
                 || !self.voter()
@@ -164,7 +167,7 @@ public final class FailoverPolicy {
         return isAbandoned ? new Looking("leader " + leader + " is silent, and " + looking, true, leader) : null;
     }
 
-    /** An established leader may take long to read its log for this server. If it hangs, its followers report that. */
+    /** An established leader may need a long time to read its log for this server. If that leader hangs, its followers report the problem. */
     private long briefWaitSinceMs(Joining role) {
         if (role instanceof Discovering discovering) {
             return discovering.linkedMs();
@@ -178,7 +181,7 @@ public final class FailoverPolicy {
         if (nowMs < moveClientsAtMs) {
             return false;
         }
-        // While a quorum is electing, no other server can be better.
+        // While a quorum is electing a leader, no other server can serve the clients either.
         boolean isElecting = role instanceof Looking ? probe.isQuorumElecting(nowMs) : sawElection;
         return probe.knowsWorkingVoter() || nowMs >= holdEndsMs + (isElecting ? options.syncLimitMs() : 0);
     }
@@ -187,7 +190,10 @@ public final class FailoverPolicy {
         return suspicion != null;
     }
 
-    /** What this server adds to its notifications. A leader that has just resumed from a pause does not know yet whether it has a quorum. */
+    /**
+     * Returns the contact that this server adds to its notifications. A leader that has just resumed from a pause does not know yet whether
+     * it has a quorum.
+     */
     public LeaderContact contact(EnsembleRole role, long nowMs) {
         if (role instanceof Joining || role instanceof Establishing) {
             return LeaderContact.JOINING;
@@ -196,17 +202,17 @@ public final class FailoverPolicy {
         return suspicion != null ? suspicion : works ? LeaderContact.WORKS : LeaderContact.UNKNOWN;
     }
 
-    public void onNotification(EnsembleRole role, long from, Notification said, long nowMs) {
-        probe.onNotification(from, said, nowMs);
+    public void onNotification(EnsembleRole role, long from, Notification notification, long nowMs) {
+        probe.onNotification(from, notification, nowMs);
         sawElection |= probe.isQuorumElecting(nowMs);
         if (role instanceof Joining joining) {
-            attempt.onNotification(joining, from, said, election.absent(), nowMs);
-        } else if (said.contact().isSuspicion() && role.serves() && suspicion == null) {
+            attempt.onNotification(joining, from, notification, election.absent(), nowMs);
+        } else if (notification.contact().isSuspicion() && role.serves() && suspicion == null) {
             probe.tell(from);
         }
     }
 
-    /** An election connection to that server has opened. */
+    /** Called when an election connection to the given server has opened. */
     public void onConnected(long sid, long nowMs) {
         probe.onConnected(sid, nowMs);
     }
@@ -230,10 +236,10 @@ public final class FailoverPolicy {
             silentLeader = looking.silent();
             waitedInFull = last instanceof Discovering discovering && discovering.hasUsedInitLimit(nowMs);
         } else if (next instanceof Discovering discovering) {
-            // Only the first silent leader is left early, because all disks may be equally slow. After a full wait, the
-            // same leader is left early again.
+            // This server gives up early only on the first unresponsive leader, because all disks may be equally slow.
+            // After waiting a full initLimit, it gives up early on the same leader again.
             long leader = discovering.leader();
-            // An appointment has no votes, so a missing vote says nothing about a voter.
+            // An appointed leader needs no votes, so a missing vote does not show that a voter is absent.
             boolean appointed = last instanceof Looking looking && looking.appointed() != Looking.NOBODY;
             Set<Long> absent = appointed ? election.unreachable() : election.absent();
             joinsBriefly = (silentLeader == Looking.NOBODY || (leader == silentLeader && waitedInFull))
@@ -242,7 +248,10 @@ public final class FailoverPolicy {
         }
     }
 
-    /** The candidate may have changed its own vote. That does not show that this server cannot reach the winner. */
+    /**
+     * Gives the held clients more time after one failed attempt. The candidate may have changed its own vote, so the failure does not show
+     * that this server cannot reach the winner.
+     */
     private void allowSecondAttempt(long candidate, long nowMs) {
         if (formerLeader != Looking.NOBODY && candidate != formerLeader) {
             formerLeader = Looking.NOBODY;
@@ -254,15 +263,15 @@ public final class FailoverPolicy {
         formerLeader = ended instanceof InSync learner ? learner.leaderSid() : Looking.NOBODY;
         long cutOffMs = ended.cutOffMs();
         long syncLimitInMs = options.syncLimitMs() - cutOffMs;
-        boolean waitedInVain = syncLimitInMs <= 0
+        boolean hasWaitedTooLong = syncLimitInMs <= 0
                 || fsync.busyMs(nowMs)
                         > options.joinSilenceMs()
                                 + REJOIN_MS
-                                + electionMs() // A server rejoins only when its disk is at rest.
+                                + electionMs() // A server rejoins only when its disk is idle.
                 || (ended instanceof InSync learner
                         && cutOffMs >= options.silenceMs() + REJOIN_MS
                         && !probe.answers(learner.leaderSid(), nowMs));
-        moveClientsAtMs = nowMs + (waitedInVain ? FIRST_VOTES_MS : REJOIN_MS);
+        moveClientsAtMs = nowMs + (hasWaitedTooLong ? FIRST_VOTES_MS : REJOIN_MS);
         boolean leftEarly = cutOffMs > 0 && ended instanceof InSync;
         holdEndsMs = Math.max(moveClientsAtMs + electionMs(), leftEarly ? nowMs + syncLimitInMs : nowMs);
         sawElection = probe.isQuorumElecting(nowMs);

@@ -20,7 +20,7 @@ final class FsyncTime {
         busySinceMs = nowMs;
     }
 
-    /** For how long the log has had work and has finished none. */
+    /** Returns the time in ms for which the log has had pending writes without completing an fsync. */
     long busyMs(long nowMs) {
         return nowMs - busySinceMs;
     }

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Collects the voters that want another leader while this server waits for the leader that it joins (hazard H17). A timeout alone proves nothing,
- * because a leader may be slow. But a looking voter follows a live leader at once, and a follower gets its heartbeats.
+ * Collects the voters that want another leader while this server waits for the leader that it is joining (hazard H17). A timeout alone
+ * proves nothing, because a leader may be slow. Other voters are better evidence: if the leader were alive, a looking voter would follow it
+ * at once, and a follower would receive its heartbeats.
  *
  * <p>Owned by the replica thread.
  */
@@ -21,7 +22,7 @@ final class JoinAttempt {
     private LookingVoters sinceLastPacket;
     private long lastPacketMs;
 
-    /** @param isLeaderSlow whether the leader has turned out to be alive after a silence. Otherwise a silent leader counts as absent. */
+    /** @param isLeaderSlow true if the leader has proved to be alive after an earlier timeout; otherwise a silent leader counts as absent */
     JoinAttempt(Self self, long leader, boolean isLeaderSlow, long nowMs) {
         this.self = self;
         this.leader = leader;
@@ -30,12 +31,12 @@ final class JoinAttempt {
         this.lastPacketMs = nowMs;
     }
 
-    void onNotification(Joining role, long sid, Notification said, Set<Long> absent, long nowMs) {
+    void onNotification(Joining role, long sid, Notification notification, Set<Long> absent, long nowMs) {
         boolean isEvidence =
                 role.waitingSinceMs() != Joining.NOT_WAITING && (sid == leader || !role.leaderMayBeSilent());
         boolean followsAnother =
-                said.state() != PeerState.LOOKING && said.vote().leader() != leader;
-        if (isEvidence && VoterProbe.wantsElection(said) && !followsAnother) {
+                notification.state() != PeerState.LOOKING && notification.vote().leader() != leader;
+        if (isEvidence && VoterProbe.wantsElection(notification) && !followsAnother) {
             Set<Long> silent = new TreeSet<>(absent);
             if (!isLeaderSlow) {
                 silent.add(leader);
@@ -44,7 +45,7 @@ final class JoinAttempt {
         }
     }
 
-    /** The voters that have kept asking for an election since the leader's last packet. */
+    /** Returns the voters that have kept asking for an election since the leader's last packet. */
     LookingVoters duringSilence(Joining role) {
         if (role.waitingSinceMs() != lastPacketMs) {
             lastPacketMs = role.waitingSinceMs();

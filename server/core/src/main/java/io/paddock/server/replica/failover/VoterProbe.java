@@ -10,8 +10,8 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * Asks the voters whether they hear the leader, and keeps what each said last. The question is this server's ordinary report of its leader, with a
- * {@link LeaderContact}. So it is no vote, and ZooKeeper and earlier releases ignore it.
+ * Asks the voters whether they have contact with the leader, and stores each voter's last message. The probe is this server's ordinary
+ * report of its leader, with a {@link LeaderContact} added. It is not a vote, so ZooKeeper and earlier releases ignore it.
  *
  * <p>It also opens new election connections. An old connection may work while no new one does, and an election needs new ones. After an outage, an
  * old connection is the last to recover, because TCP backs off.
@@ -26,13 +26,13 @@ public final class VoterProbe {
 
     /** The election port. */
     public interface Port {
-        /** Adds this server's {@link LeaderContact}. */
+        /** Sends the notification, with this server's {@link LeaderContact} added. */
         void send(long sid, Notification notification);
 
         void reconnect(long sid);
     }
 
-    /** @param connectedMs when the connection that brought it had opened */
+    /** @param connectedMs when the connection that delivered the message was opened */
     private record Message(Notification said, long heardMs, long connectedMs) {}
 
     private final Self self;
@@ -40,12 +40,12 @@ public final class VoterProbe {
     private final Port port;
     private final TreeMap<Long, Message> messages = new TreeMap<>();
     private final TreeMap<Long, Long> connectedMs = new TreeMap<>();
-    /** Messages and connections count from then on. */
+    /** Only messages and connections from this time on count. */
     private long sinceMs = NEVER;
 
     private long nextQuestionMs;
     private long reconnectedMs;
-    /** A new connection may stem from any attempt since then. */
+    /** The time of the first reconnect attempt. A new connection may come from any attempt since then. */
     private long firstReconnectMs = NEVER;
 
     public VoterProbe(Self self, FastElection election, Port port) {
@@ -62,15 +62,14 @@ public final class VoterProbe {
         if (self.quorums().isVoter(from)) {
             long openedMs = connectedMs.getOrDefault(from, Long.MIN_VALUE);
             Message last = messages.get(from);
-            // A new connection begins with the last message again, even if that is a vote from an election that is
-            // over.
+            // A new connection starts by repeating the last message, even if that is a vote from a finished election.
             boolean isReplay =
                     last != null && last.connectedMs() != openedMs && votes(said) && said.equals(last.said());
             messages.put(from, new Message(said, isReplay ? last.heardMs() : nowMs, openedMs));
         }
     }
 
-    /** Ignores what was said before that time. */
+    /** Starts a new probe, which ignores the messages from before {@code fromMs}. */
     void begin(long fromMs) {
         sinceMs = fromMs;
         nextQuestionMs = Long.MIN_VALUE;
@@ -78,7 +77,7 @@ public final class VoterProbe {
         firstReconnectMs = NEVER;
     }
 
-    /** Repeats the question, and the attempts to connect, when they are due. */
+    /** Repeats the probe and the connection attempts when they are due. */
     void ask(long nowMs) {
         long silenceMs = self.options().silenceMs();
         if (nowMs >= nextQuestionMs) {
@@ -108,7 +107,10 @@ public final class VoterProbe {
         port.send(sid, election.report());
     }
 
-    /** Asks over one more new connection. Returns the time to allow for the response, which is longer if the other voters were slow. */
+    /**
+     * Probes the leader over one more new connection. Returns the time to allow for the response, which is longer if the other voters were
+     * slow.
+     */
     long askAgain(long leader, long nowMs) {
         port.reconnect(leader);
         tell(leader);
@@ -116,7 +118,10 @@ public final class VoterProbe {
         return Math.max(silenceMs / 4, Math.min(silenceMs, nowMs - firstReconnectMs));
     }
 
-    /** Whether that server has just said that it leads. The kernel of a paused process still accepts connections, so only its message counts. */
+    /**
+     * True if the server has recently reported that it leads. The kernel still accepts connections for a paused process, so only a message
+     * counts.
+     */
     boolean answers(long leader, long nowMs) {
         return said(leader, nowMs, said -> said.state() == PeerState.LEADING);
     }
@@ -128,17 +133,17 @@ public final class VoterProbe {
                 said -> said.state() != PeerState.LOOKING && said.vote().peerEpoch() > epoch));
     }
 
-    /** Whether the ensemble works, by a report over a new connection. */
+    /** True if a voter has reported over a new connection that the ensemble works. */
     boolean reachesWorkingVoter(long nowMs) {
         return anyVoter(voter -> said(voter, nowMs, VoterProbe::works) && cameOverNewConnection(voter));
     }
 
-    /** Whether the last message of any voter said that the ensemble works. A server that is joining a leader gets no further messages. */
+    /** True if any voter's last message reported that the ensemble works. A server that is joining a leader gets no further messages. */
     boolean knowsWorkingVoter() {
         return messages.values().stream().anyMatch(message -> message.heardMs() >= sinceMs && works(message.said()));
     }
 
-    /** Whether this server reaches a quorum over new connections, whose voters are looking or ready to leave the leader. */
+    /** True if this server reaches, over new connections, a quorum of voters that are looking or are ready to leave the leader. */
     boolean canElect(long nowMs) {
         LongPredicate takesPart = voter ->
                 voter == self.sid() || (said(voter, nowMs, VoterProbe::wantsElection) && cameOverNewConnection(voter));
@@ -147,7 +152,7 @@ public final class VoterProbe {
                 .isQuorum(takesPart);
     }
 
-    /** Voters send no votes to an observer unless it asks, so it may see only the part of an election after the vote. */
+    /** Voters send an observer their votes only on request, so an observer may see only the part of an election that follows the vote. */
     boolean isQuorumElecting(long nowMs) {
         return self.quorums().isQuorum(voter -> voter == self.sid() || said(voter, nowMs, VoterProbe::elects));
     }

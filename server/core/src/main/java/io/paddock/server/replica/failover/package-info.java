@@ -1,5 +1,5 @@
 /**
- * Decides when a server leaves or avoids a leader before the protocol's own limits, and when it sends its held clients to another server.
+ * Decides when a server leaves or avoids a leader before the protocol's own timeouts, and when it sends its held clients to another server.
  *
  * <p>{@link FailoverPolicy} has the rules. {@link VoterProbe} and {@link FsyncTime} collect the facts for it.
  * {@link ElectionBackoff} keeps a server that has failed to lead or to follow out of the next election.
