@@ -18,10 +18,10 @@ record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOption
         return sessions.isOpen(id) || (!sessions.contains(id) && isLocal(id));
     }
 
-    /** Other servers vouch for theirs; of its own this one knows whether they live. */
+    /** This server can check only its own local sessions. It trusts the other servers to check theirs. */
     private boolean isLocal(long id) {
-        boolean opensSuch = options.newSessions() != SessionScope.GLOBAL;
-        return opensSuch && (locals.contains(id) || locals.isUpgrading(id) || !SessionIds.isOf(options.serverId(), id));
+        boolean localSessionsEnabled = options.newSessions() != SessionScope.GLOBAL;
+        return localSessionsEnabled && (locals.contains(id) || locals.isUpgrading(id) || !SessionIds.isOf(options.serverId(), id));
     }
 
     @Override

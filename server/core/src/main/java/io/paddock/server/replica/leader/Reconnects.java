@@ -9,17 +9,18 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * The reconnects that wait for their fencing tokens (G5).
+ * The client reconnects that are waiting for their fencing tokens (G5).
  *
- * <p>A reconnect is answered when its marker is committed. On a slow disk, its client would give up before that. So a server that waits for the marker
- * by itself gets an <em>early</em> answer, as soon as a quorum has confirmed this leader.
+ * <p>The leader responds to a reconnect when the session marker is committed. On a slow disk, the client would time out before that. So a
+ * server that waits for the marker itself gets an <em>early</em> response, as soon as a quorum has confirmed this leader.
  *
- * <p>A client can still give up and try another server. A new marker for each attempt would take as long again. So further attempts get no early
- * answer, and share a marker: the newer connection takes it over, and the older one gets a token that this marker fences. That is safe only while no
- * connection has that marker as its token.
+ * <p>A client can still time out and try another server. A new marker for each attempt would take just as long. So further attempts get no
+ * early response, and share a marker: the newer connection takes the marker over, and the older connection gets a token that this marker
+ * fences. Sharing is safe only while no connection has received that marker as its token.
  *
- * <p>If a marker takes longer than the client's read timeout, the client has left before the commit. Another early answer would end in the same way, so
- * the session's next attempt gets none. The same holds after a write that had to queue behind the marker, because it can take two fsyncs.
+ * <p>If a marker takes longer than the client's read timeout, the client disconnects before the commit. Another early response would end in
+ * the same way, so the session's next attempt gets none. The same applies after a write was queued after the marker, because that write can
+ * take two fsyncs.
  *
  * <p>Owned by the replica thread.
  */
@@ -47,11 +48,14 @@ final class Reconnects {
     private final Leading leading;
     private final Sequencer sequencer;
     private final StepTime time;
-    /** By link, oldest first, because a learner matches the answers to its questions by their order. */
+    /** The waiting reconnects of each link, oldest first, because a learner matches the responses to its requests by their order. */
     private final Map<Long, ArrayDeque<Reconnect>> waiting = new LinkedHashMap<>();
-    /** By session, in the order of the markers: the newest reconnect, while its marker is uncommitted and is the session's last proposal. */
+    /** Each session's newest reconnect, as long as its marker is uncommitted and is the session's last proposal. In marker order. */
     private final Map<Long, Reconnect> uncommitted = new LinkedHashMap<>();
-    /** By session, oldest first: until when a slow marker rules out an early answer. A client that has left must return within its session timeout. */
+    /**
+     * For each session with a slow marker, the time until which it gets no early response; oldest first. Entries can expire, because a
+     * disconnected client must reconnect within its session timeout.
+     */
     private final Map<Long, Long> slowUntilMs = new LinkedHashMap<>();
 
     Reconnects(Leading leading, Sequencer sequencer, StepTime time) {
@@ -60,7 +64,7 @@ final class Reconnects {
         this.time = time;
     }
 
-    /** Fences the older connections of an open session. The answer gets the new connection's token. */
+    /** Fences the older connections of an open session. The callback {@code answer} receives the new connection's token. */
     void fence(long link, long sessionId, int timeoutMs, boolean mayAnswerEarly, LongConsumer answer) {
         long nowMs = time.memberMs();
         forgetCommitted();
@@ -83,7 +87,7 @@ final class Reconnects {
         enqueue(link, newer);
     }
 
-    /** Returns whether the session has just had a slow marker. Forgets that marker, and the outdated ones of other sessions. */
+    /** Returns true if the session has recently had a slow marker. Removes that entry, and the expired entries of other sessions. */
     private boolean takeSlowMarker(long sessionId, long nowMs) {
         Long untilMs = slowUntilMs.remove(sessionId);
         Iterator<Long> others = slowUntilMs.values().iterator();
@@ -93,7 +97,7 @@ final class Reconnects {
         return untilMs != null && nowMs < untilMs;
     }
 
-    /** Runs an answer that needs no marker, in its order. */
+    /** Sends a response that needs no marker, after the earlier responses on the same link. */
     void answerInOrder(long link, Runnable answer) {
         enqueue(link, new Reconnect(0, 0, token -> answer.run()));
         answerDue();
@@ -103,7 +107,7 @@ final class Reconnects {
         waiting.computeIfAbsent(link, key -> new ArrayDeque<>()).add(reconnect);
     }
 
-    /** A write of the session is about to be proposed. A later connection must wait for its commit, so it needs a marker of its own. */
+    /** Called before a write of the session is proposed. A later connection must wait for that write's commit, so it needs its own marker. */
     void onWrite(long sessionId) {
         Reconnect reconnect = uncommitted.isEmpty() ? null : uncommitted.remove(sessionId);
         if (reconnect != null && reconnect.early) {
@@ -126,7 +130,7 @@ final class Reconnects {
         waiting.values().removeIf(ArrayDeque::isEmpty);
     }
 
-    /** A server notices only the markers that it applies after a connection has asked. So a committed marker cannot be taken over. */
+    /** A server notices only the markers that it applies after the client's reconnect request. So a committed marker cannot be taken over. */
     private void forgetCommitted() {
         Iterator<Map.Entry<Long, Reconnect>> oldest = uncommitted.entrySet().iterator();
         while (oldest.hasNext()) {
@@ -142,7 +146,7 @@ final class Reconnects {
         }
     }
 
-    /** A quorum must have followed this leader after the client asked (G4). The commit of the connection's own marker shows that too. */
+    /** A quorum must have followed this leader after the client's request (G4). The commit of the connection's own marker also proves that. */
     private boolean isDue(Reconnect reconnect) {
         boolean confirmed = leading.confirmation().beforeMs() > reconnect.askedMs;
         return reconnect.markerZxid <= leading.committed()
