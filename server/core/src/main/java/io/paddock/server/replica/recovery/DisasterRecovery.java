@@ -34,8 +34,9 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Applies the rules of this package to one server. Besides being its {@link HistoryGuard}, it sees each new tree, notification and inbound connection
- * first. Every server has one, because a server that was never recovered may hear of a recovery at any time.
+ * Applies the rules of this package to one server. It is the server's {@link HistoryGuard}, and it also inspects each new tree,
+ * notification and inbound connection before the role does. Every server has an instance, because a server that was never recovered may
+ * learn of a recovery at any time.
  *
  * <p>Owned by the replica thread.
  */
@@ -46,9 +47,9 @@ public final class DisasterRecovery implements HistoryGuard {
     /**
      * A notification that has passed the fence.
      *
-     * @param notification as the election is to see it
-     * @param origin the recovery of the sender's data
-     * @param isOffer its sender offers the snapshot that this server needs
+     * @param notification the notification to pass to the election
+     * @param origin the recovery that the sender's data descends from
+     * @param isOffer true if the sender offers the snapshot that this server needs
      */
     public record Screened(Notification notification, RecoveryId origin, boolean isOffer) {}
 
@@ -60,9 +61,9 @@ public final class DisasterRecovery implements HistoryGuard {
     private final RecoveryFence fence;
     private final OtherHistories otherHistories = new OtherHistories();
     private final GuardReports guards = new GuardReports();
-    private long nextCallMs = Long.MIN_VALUE;
+    private long nextNotificationMs = Long.MIN_VALUE;
 
-    /** Connections whose first packet will tell whether they are for the role, or for the recovered snapshot. */
+    /** Connections whose first packet will show whether they are for the role or fetch the recovered snapshot. */
     private final Set<Long> heldLinks = new TreeSet<>();
 
     public DisasterRecovery(Self unguarded, FastElection election, LongSupplier newestAppliedMs) {
@@ -78,7 +79,7 @@ public final class DisasterRecovery implements HistoryGuard {
 
     // The disk and the tree.
 
-    /** Takes the records from the data directory. Call it before the replica's first step. */
+    /** Loads the records that were read from the data directory. Call before the replica's first step. */
     public void load(RecordedVoters recorded, JoinedRecovery joined) {
         voters.load(recorded);
         state.load(joined);
@@ -88,14 +89,17 @@ public final class DisasterRecovery implements HistoryGuard {
         state.onNewTree(RecoveryMark.recovery(tree));
     }
 
-    /** Takes an operator's snapshot, before it is written. Its mark may name another recovery, which must not end or revive the guard. */
+    /**
+     * Called with an operator's snapshot, before it is written. The snapshot's mark may name another recovery, which must neither end nor
+     * reactivate the {@link VoterGuard}.
+     */
     public void onRestoredTree(Tree given, EnsembleEffects effects) {
         RecordedVoters before = voters.recorded();
         onNewTree(given);
         voters.carryOver(before, effects);
     }
 
-    /** Marks an operator's snapshot from before the last recovery as that recovery's successor. */
+    /** If an operator's snapshot predates the last recovery, marks the snapshot as that recovery's successor. */
     public void prepareRestore(Tree given, long epoch, long wallMs) {
         if (RecoveryMark.recoveredEpoch(given) < state.recoveredEpoch()) {
             RecoveryMark.markRecovered(given, state.id().next(history.currentEpoch(), epoch, wallMs));
@@ -124,7 +128,7 @@ public final class DisasterRecovery implements HistoryGuard {
         return voters.report() == GuardReports.State.ENDED;
     }
 
-    /** Returns the members that were lately heard on the other side of a recovery. */
+    /** Returns the members that have recently reported a history that a recovery has separated from this server's. */
     public List<OtherHistories.Server> otherHistories(long nowMs) {
         return otherHistories.servers(nowMs);
     }
@@ -145,13 +149,13 @@ public final class DisasterRecovery implements HistoryGuard {
         if (role instanceof Leading leading) {
             voters.endIfUsualVotersServe(leading, self.sid(), effects);
             if (hasEnded() && !hadEnded) {
-                callMembersExcept(List.of(), port);
+                notifyMembersExcept(List.of(), port);
             }
         }
-        if (role.serves() && nowMs >= nextCallMs) {
-            nextCallMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
+        if (role.serves() && nowMs >= nextNotificationMs) {
+            nextNotificationMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
             if (!(role instanceof InSync learner)) {
-                callAbsentMembers(role, port);
+                notifyAbsentMembers(role, port);
             } else if (voters.report() == GuardReports.State.ACTIVE) {
                 // Notifications can be lost. The leader needs this server's list, and responds if the recovery has
                 // ended.
@@ -160,15 +164,15 @@ public final class DisasterRecovery implements HistoryGuard {
         }
     }
 
-    private void callAbsentMembers(EnsembleRole role, ElectionEffects port) {
-        callMembersExcept(
+    private void notifyAbsentMembers(EnsembleRole role, ElectionEffects port) {
+        notifyMembersExcept(
                 role.followership().learners().stream()
                         .map(Followership.Standing::sid)
                         .toList(),
                 port);
     }
 
-    private void callMembersExcept(List<Long> present, ElectionEffects port) {
+    private void notifyMembersExcept(List<Long> present, ElectionEffects port) {
         for (Peer member : self.configuration().current().peers()) {
             if (member.sid() != self.sid() && !present.contains(member.sid())) {
                 port.notify(member.sid(), election.report());
@@ -180,7 +184,7 @@ public final class DisasterRecovery implements HistoryGuard {
         return fence.toSend(to, notification, nowMs);
     }
 
-    /** Learns the sender's recovery, and responds if the election will not. */
+    /** Records the sender's recovery, filters the notification for the election, and responds if the election will not. */
     public Screened screen(long from, Notification sent, EnsembleRole role, long nowMs, ElectionEffects port) {
         RecoveryFence.Received received = fence.receive(from, sent, role, nowMs);
         if (self.configuration().current().peer(from) != null) {
@@ -201,7 +205,10 @@ public final class DisasterRecovery implements HistoryGuard {
         return new Screened(received.notification(), received.recovery(), received.isOffer());
     }
 
-    /** Returns the next role. A survivor that is not established yet resigns when it hears a refusal. */
+    /**
+     * Returns the next role. If this server is the survivor and is not yet an established leader, it resigns when a member refuses the
+     * recovery.
+     */
     public EnsembleRole resignIfRefused(EnsembleRole role, long nowMs, EnsembleEffects effects) {
         return role instanceof Establishing elected && fence.offersSnapshot() && fence.isRefused(nowMs)
                 ? elected.resign(REFUSED, effects)
@@ -213,8 +220,8 @@ public final class DisasterRecovery implements HistoryGuard {
     }
 
     /**
-     * Returns whether this server may adopt the sender's member list now. A recovery's list outlasts a restart, so the
-     * loss of this server's vote must be on disk first. The sender repeats its notification.
+     * Returns true if this server may adopt the sender's member list now. A recovery's list survives a restart, so this server must first
+     * persist that it has given up its vote. The sender repeats its notification later.
      */
     public boolean prepareForList(Screened heard, Consumer<String> lookAgain, EnsembleEffects effects) {
         RecoveryId recovery = heard.origin();
@@ -246,7 +253,10 @@ public final class DisasterRecovery implements HistoryGuard {
         return true;
     }
 
-    /** Returns true if the connection was held, and is for the role. A held connection that asks for the snapshot gets it instead. */
+    /**
+     * Returns true if the connection was held and must now be passed to the role. If a held connection requests the recovered snapshot,
+     * sends the snapshot and returns false.
+     */
     public boolean tryRelease(long link, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         return !heldLinks.isEmpty() && heldLinks.remove(link) && !fence.trySendSnapshot(link, packet, nowMs, effects);
     }
@@ -276,7 +286,7 @@ public final class DisasterRecovery implements HistoryGuard {
                 + ", so this server needs its data. If the member lists differ, run paddock recover --join here";
     }
 
-    /** An observer takes any vote. Its first packet would tell that leader the recovered epoch (hazard H52). */
+    /** An observer accepts any winner. Its first packet would then pass the recovered epoch to a leader with the old history (hazard H52). */
     @Override
     public String objectionToWinner(long epoch) {
         return !isSuperseded() && fence.isOld(epoch)
@@ -297,7 +307,7 @@ public final class DisasterRecovery implements HistoryGuard {
         return isSuperseded() && !history.blank() ? "the ensemble was recovered without this server" : null;
     }
 
-    /** The election hides the servers of another recovery, but an observer master is dialled without an election. */
+    /** The election hides the servers of another recovery, but an observer connects to an observer master without an election. */
     @Override
     public String objectionToMaster(String master, QuorumPacket leaderInfo) {
         if (Zxid.epoch(leaderInfo.zxid()) < state.recoveredEpoch()) {

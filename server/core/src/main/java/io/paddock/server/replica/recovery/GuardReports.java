@@ -7,8 +7,8 @@ import io.paddock.server.zab.history.RecoveryId;
 import java.util.TreeMap;
 
 /**
- * What each member's last notification has said about its {@link VoterGuard}, and about its own member list. A server may hear this before it has the
- * recovered data, and no further notification may follow.
+ * Each member's {@link VoterGuard} state and member list, from its last notification. They are stored because a server may receive a
+ * notification before it has the recovered data, and no further notification may follow.
  *
  * <p>Owned by the replica thread.
  */
@@ -45,7 +45,7 @@ final class GuardReports {
 
     private final TreeMap<Long, Report> bySid = new TreeMap<>();
 
-    /** Takes the configuration in a notification, with its comments. It may be null. */
+    /** Records the member list of a notification, including its comments. {@code members} may be null. */
     void onHeard(long from, RecoveryId recovery, String members) {
         bySid.remove(from);
         try {
@@ -53,7 +53,7 @@ final class GuardReports {
                 bySid.put(from, new Report(recovery, State.find(members), EnsembleText.read(members)));
             }
         } catch (MalformedRecord unreadable) {
-            // The election complains about it.
+            // The election reports the malformed list.
         }
     }
 
@@ -65,7 +65,7 @@ final class GuardReports {
         return bySid.containsKey(sid) && bySid.get(sid).says(State.ACTIVE, recovery);
     }
 
-    /** Whether a member with the voters of that list has ended the recovery. */
+    /** True if a member that has the same voters as the given list has ended the recovery. */
     boolean hasEndedUnder(RecoveryId recovery, Ensemble list) {
         return bySid.values().stream()
                 .filter(report -> report.says(State.ENDED, recovery))

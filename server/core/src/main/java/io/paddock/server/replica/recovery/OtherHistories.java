@@ -4,23 +4,24 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The members that were lately heard on the other side of a recovery, for the log and for an alert. No decision depends on it.
+ * The members that have recently reported a history that a recovery has separated from this server's. Used only for logging and for an
+ * alert; no decision depends on it.
  *
  * <p>Owned by the replica thread.
  */
 public final class OtherHistories {
 
-    /** How often a recovered leader calls the members that do not follow it. A second ensemble would otherwise stay silent. */
+    /** How often a recovered leader notifies the members that do not follow it. A second ensemble would otherwise go unnoticed. */
     static final long CALL_INTERVAL_MS = 5_000;
 
     static final long VALID_MS = 4 * CALL_INTERVAL_MS;
 
     /**
-     * One such member.
+     * A member with another history.
      *
-     * @param recoveredEpoch of its data or its member list; 0 for data that was never recovered
-     * @param serves whether it has a quorum
-     * @param hasLaterWrites whether the older of the two histories has served since the other's recovery was made
+     * @param recoveredEpoch the recovery epoch of the member's data or member list; 0 for data that was never recovered
+     * @param serves whether the member has a quorum
+     * @param hasLaterWrites whether the older of the two histories has served since the recovery of the newer history
      */
     public record Server(long sid, long recoveredEpoch, boolean serves, boolean hasLaterWrites) {
 
@@ -33,7 +34,7 @@ public final class OtherHistories {
 
     private final TreeMap<Long, Heard> bySid = new TreeMap<>();
 
-    /** The server is null if the sender is on this side. */
+    /** Records a notification. {@code server} is null if the sender has the same history as this server. */
     void onHeard(long from, Server server, long nowMs) {
         if (server == null) {
             bySid.remove(from);

@@ -30,20 +30,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the history of a {@code paddock recover} apart from the old one, and passes it to the new voters (hazard H52). It does nothing in an ensemble
- * that was never recovered.
+ * Keeps the history from a {@code paddock recover} separate from the old history, and distributes it to the new voters (hazard H52). The
+ * <em>survivor</em> is the server on which that command ran. This class does nothing in an ensemble that was never recovered.
  *
  * <ol>
  *   <li>No server has the recovery's epoch, or a later one, without the recovered history. So the usual order of epochs protects that history.
  *   <li>A recovered server names the epoch in its notifications. It connects to no older leader, and accepts no learner that claims older data.
- *   <li>An older server that hears of the epoch continues as a server without data. It writes no epoch until it has a snapshot.
+ *   <li>A server with older data that learns of the epoch continues as a server without data. It writes no epoch until it has a snapshot.
  *   <li>Such servers cannot elect a leader. So the survivor offers its snapshot, in any role, until it accepts another epoch.
- *   <li>Only the survivor can be the first leader. So nothing is committed while the offer stands, and a voter that has lost its disk may take it.
- *   <li>A recovery replaces only the history that it {@linkplain RecoveryId#follows follows}. The servers of two other recoveries ignore each other's
- *       votes and lists, whatever their epochs, until an operator decides (hazard H55).
- *   <li>While a member of such a recovery has served and is running, the other is neither offered nor fetched. One new disk could give it a quorum.
- *   <li>A server that has served since a recovery's {@linkplain RecoveryCutoff cutoff} refuses that recovery, unless the recovery has served too. The
- *       survivor neither offers nor leads while it hears a refusal.
+ *   <li>Only the survivor can be the first leader. So nothing is committed while the snapshot is on offer, and a voter that has lost its
+ *       disk may fetch the snapshot safely.
+ *   <li>A recovery replaces only the history that it {@linkplain RecoveryId#follows follows}. The servers of two unrelated recoveries
+ *       ignore each other's votes and lists, whatever their epochs, until an operator decides (hazard H55).
+ *   <li>If one of two unrelated recoveries has served and has a running member, the snapshot of the other recovery is neither offered nor
+ *       fetched. A single server with a new disk could otherwise give the other recovery a quorum.
+ *   <li>A server that has served since a recovery's {@linkplain RecoveryCutoff cutoff} refuses that recovery, unless the recovery has
+ *       served too. The survivor neither offers its snapshot nor leads while it receives refusals.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -57,7 +59,7 @@ final class RecoveryFence {
     /** A comment after the member list, with the fingerprint of the recovery that the sender refuses. */
     private static final String REFUSAL = "\n#refused ";
 
-    /** Withdraws whatever its sender has said before. */
+    /** A notification that withdraws the sender's earlier votes and reports. */
     private static final Notification ABSTENTION =
             Notification.of(PeerState.OBSERVING, Vote.NONE, Long.MIN_VALUE, null);
 
@@ -69,17 +71,17 @@ final class RecoveryFence {
     private final ServedRecoveries served = new ServedRecoveries();
     private final LongSupplier newestAppliedMs;
 
-    /** The members whose last notification this server has refused. A refusal outlasts the loss of the leader. */
+    /** The members whose last notification this server has refused. A refusal remains valid after this server loses its leader. */
     private final Map<Long, RecoveryId> refused = new TreeMap<>();
 
     /**
-     * What a notification means.
+     * The result of screening a notification.
      *
-     * @param notification as the election is to see it
-     * @param recovery of the sender's data
-     * @param isOffer its sender offers the snapshot that this server needs
-     * @param other null unless the sender is on the other side of a recovery, and stays there
-     * @param needsResponse the sender should hear of this server's leader, and the election will not respond
+     * @param notification the notification to pass to the election
+     * @param recovery the recovery that the sender's data descends from
+     * @param isOffer true if the sender offers the snapshot that this server needs
+     * @param other null unless a recovery separates the sender's history from this server's, and neither history replaces the other
+     * @param needsResponse true if the sender should be notified of this server's leader, and the election will not respond
      */
     record Received(
             Notification notification,
@@ -102,7 +104,7 @@ final class RecoveryFence {
         this.newestAppliedMs = newestAppliedMs;
     }
 
-    /** The tool gives the survivor the epoch after the snapshot's. A copy has the snapshot's own epoch. */
+    /** {@code paddock recover} gives the survivor the epoch after the snapshot's. A server with a copy has the snapshot's own epoch. */
     boolean offersSnapshot() {
         long epoch = state.recoveredEpoch();
         return epoch > 0
@@ -136,7 +138,7 @@ final class RecoveryFence {
         return withMembers(ABSTENTION, EnsembleText.write(self.configuration().current()));
     }
 
-    /** Whether this is a replacement machine with a list whose version may come from a recovery. */
+    /** True if this is a replacement server without data, and the version of its member list may come from a recovery. */
     private boolean hasOnlyTheList() {
         return history.acceptedEpoch() == 0
                 && Zxid.epoch(self.configuration().current().version()) >= EpochMargin.above(0, 0);
@@ -144,7 +146,7 @@ final class RecoveryFence {
 
     Notification toSend(long to, Notification n, long nowMs) {
         if (state.isSuperseded() || hasOnlyTheList()) {
-            // With its version, the list would spread to old servers that know of no recovery.
+            // Send version 0. With its real version, the list would spread to old servers that know of no recovery.
             return self.configuration().changeable()
                     ? withMembers(
                             n, EnsembleText.write(self.configuration().current().withVersion(0)))
@@ -207,7 +209,7 @@ final class RecoveryFence {
             return new Received(
                     ABSTENTION, theirs, false, new OtherHistories.Server(from, theirs.epoch(), serves, true), false);
         }
-        // Only one of two leaders responds, or they would never stop.
+        // Only one of two leaders responds, or they would respond to each other forever.
         boolean isCall = n.state() == PeerState.LEADING
                 && theirs.fingerprint() > state.id().fingerprint();
         long sharedEpoch = theirs.isSame(state.id()) ? n.vote().peerEpoch() : 0;
@@ -223,7 +225,7 @@ final class RecoveryFence {
         boolean isSecondEnsemble = serves
                 && !state.isSuperseded()
                 && (isOld(n.vote().peerEpoch()) || (theirs.epoch() > history.acceptedEpoch() && history.end() > 0));
-        // The election counts no observer, neither as a leader's follower nor as a rival.
+        // The election ignores observers: it counts them neither as a leader's followers nor as rivals.
         boolean hasLeader = n.state() == PeerState.LEADING || n.state() == PeerState.FOLLOWING;
         PeerState seenAs =
                 hasLeader && (isOld(n.vote().peerEpoch()) || needsNewList(n)) ? PeerState.OBSERVING : n.state();
@@ -236,8 +238,9 @@ final class RecoveryFence {
     }
 
     /**
-     * Whether a recovery would lose writes that its operator has not given up. Servers that have lost their disks and started an empty ensemble are
-     * behind the zxid. The clocks matter only if this server has had no leader since it first heard of the recovery.
+     * True if a recovery would lose writes beyond the loss that its operator has accepted. Servers that have lost their disks and started
+     * an empty ensemble are behind the cutoff's zxid, so they do not count. Timestamps matter only if this server has had no leader since
+     * it first learned of the recovery.
      */
     private boolean hasServedSince(RecoveryCutoff cutoff, boolean hasHadLeader) {
         return cutoff != null
@@ -266,7 +269,10 @@ final class RecoveryFence {
                 n.state() == PeerState.LOOKING);
     }
 
-    /** A copy that is joining a leader may be about to acknowledge writes. */
+    /**
+     * A server with a copy of the recovered snapshot may be replaced only while idle. If it is joining a leader, it may soon acknowledge
+     * writes.
+     */
     private boolean mayBeReplacedBy(RecoveryId theirs, EnsembleRole role) {
         boolean isIdle = state.isSuperseded() || (role instanceof Looking && history.atRest());
         return isIdle ? state.id().yieldsTo(theirs, history.acceptedEpoch()) : theirs.follows(state.id());
@@ -284,8 +290,9 @@ final class RecoveryFence {
     }
 
     /**
-     * Returns the epoch of another recovery if the list comes from it, or 0. A dynamic list spreads without the data, and the higher version would win.
-     * A version at the start of an epoch comes from a recovery, or from that epoch's leader if its zoo.cfg had no version.
+     * Returns the epoch of another recovery if the member list comes from that recovery; otherwise 0. A dynamic list spreads without the
+     * data, and the higher version would win. A version at the start of an epoch comes either from a recovery, or from that epoch's leader
+     * if its zoo.cfg had no version.
      *
      * @param sharedEpoch an epoch that this server's recovery has reached, according to the sender
      */
@@ -302,13 +309,14 @@ final class RecoveryFence {
             boolean isFromRecovery = Zxid.counter(version) == 0 && Zxid.epoch(version) > sharedEpoch;
             return version > own && isFromRecovery ? Zxid.epoch(version) : 0;
         } catch (MalformedRecord unreadable) {
-            return 0; // The election complains about it.
+            return 0; // The election reports the malformed list.
         }
     }
 
     /**
-     * Only a recovery that still needs its voters ends a serving role: any other may be a stray directory from another ensemble. An initialized, empty
-     * voter keeps its vote if the others may need it.
+     * True if this server gives up its data for the sender's recovery. A serving server does so only if the recovery still offers its
+     * snapshot, because any other recovery may be a stray data directory from another ensemble. An initialized, empty voter keeps its vote
+     * if the others may need it.
      */
     private boolean yieldsTo(long from, boolean offers, boolean serves) {
         Ensemble members = self.configuration().current();
@@ -319,7 +327,10 @@ final class RecoveryFence {
         return isInitialized ? offers && members.decidesWithout(self.sid()) : offers || !serves;
     }
 
-    /** Most ensembles use the same IDs, and a reused address can bring one's messages to another. Their lists then agree on no host. */
+    /**
+     * True if the member list belongs to another ensemble. Most ensembles use the same server IDs, and a reused address can deliver
+     * messages to the wrong ensemble. The two lists then have a different host for every ID.
+     */
     private boolean isForeign(String members) {
         boolean differs = false;
         try {
@@ -345,7 +356,7 @@ final class RecoveryFence {
         return state.recoveredEpoch() > 0 && epoch < state.recoveredEpoch();
     }
 
-    /** Whether this is an old voter that must take the sender's list before it may have the recovered data. */
+    /** True if this is a voter with old data that must adopt the sender's member list before it may receive the recovered data. */
     private boolean needsNewList(Notification n) {
         return state.isSuperseded()
                 && history.acceptedEpoch() > 0
@@ -368,7 +379,10 @@ final class RecoveryFence {
         }
     }
 
-    /** Sends the snapshot if a learner's first packet asks for it. The learner's responses do not matter, and it closes the connection. */
+    /**
+     * Sends the snapshot if a learner's first packet requests it. The learner's responses are ignored, and the learner closes the
+     * connection.
+     */
     boolean trySendSnapshot(long link, QuorumPacket first, long nowMs, EnsembleEffects effects) {
         if (!mayOffer(nowMs) || first.type() != PacketType.OBSERVER_INFO || !isOld(Zxid.epoch(first.zxid()))) {
             return false;

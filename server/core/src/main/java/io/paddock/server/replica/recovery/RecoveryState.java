@@ -6,7 +6,7 @@ import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.peer.EnsembleEffects;
 
 /**
- * The recovery that this server's data descends from, and a newer one whose data it waits for.
+ * Tracks the recovery that this server's data descends from, and any newer recovery whose data this server is waiting for.
  *
  * <p>Owned by the replica thread.
  */
@@ -26,12 +26,12 @@ public final class RecoveryState {
         return id;
     }
 
-    /** Returns the epoch of the newest recovery that this server's tree descends from, or that it has heard of; 0 without one. */
+    /** Returns the epoch of the newest recovery that this server's tree descends from or that this server has learned of; 0 if there is none. */
     public long recoveredEpoch() {
         return recoveredEpoch;
     }
 
-    /** Returns {@link JoinedRecovery#NONE} once this server has the data. */
+    /** Returns the recovery whose data this server is waiting for, or {@link JoinedRecovery#NONE} once it has the data. */
     public JoinedRecovery joined() {
         return joined.isPendingAt(history.acceptedEpoch()) ? joined : JoinedRecovery.NONE;
     }
@@ -45,7 +45,7 @@ public final class RecoveryState {
         recoveredEpoch = Math.max(recoveredEpoch, joined().recovery().epoch());
     }
 
-    /** This server forgets any recovery that it has only heard of. */
+    /** Adopts the recovery of a new tree, and forgets any recovery that this server knows only from notifications. */
     void onNewTree(RecoveryId ofTree) {
         id = ofTree;
         recoveredEpoch = ofTree.epoch();
@@ -55,7 +55,7 @@ public final class RecoveryState {
         recoveredEpoch = epoch;
     }
 
-    /** Gives up this server's vote until it has that recovery's data. This is durable when the disk is at rest again. */
+    /** Gives up this server's vote until it has the given recovery's data. The change is durable once the disk is idle again. */
     void join(RecoveryId other, EnsembleEffects effects) {
         joined = new JoinedRecovery(other, false);
         recoveredEpoch = other.epoch();

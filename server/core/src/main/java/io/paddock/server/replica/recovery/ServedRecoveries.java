@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The recoveries that have had a leader, according to the members that were heard recently. An entry expires, so that an operator can decide against
- * a recovery by stopping its servers.
+ * The recoveries that have had a leader, according to recent notifications from members. Entries expire, so that an operator can abandon a
+ * recovery by stopping its servers.
  *
  * <p>Owned by the replica thread.
  */
@@ -25,7 +25,7 @@ final class ServedRecoveries {
         }
     }
 
-    /** Whether a member has served a recovery that this one was not made to replace. */
+    /** True if a member has served under another recovery, which the given recovery was not made to replace. */
     boolean conflictWith(RecoveryId recovery, long nowMs) {
         return recent(nowMs)
                 .anyMatch(heard -> !recovery.isSame(heard.recovery()) && !recovery.follows(heard.recovery()));

@@ -18,17 +18,19 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Makes it safe to edit or revert the member list after a recovery, although the two lists may have separate quorums (hazard H54). It does nothing in
- * an ensemble that was never recovered, or whose recovery has ended.
+ * Makes it safe to edit or revert the member list after a recovery, although the quorums of the two lists may not overlap (hazard H54). It
+ * does nothing in an ensemble that was never recovered, or whose recovery has ended.
  *
  * <ol>
- *   <li>Besides its own quorum, a new leader needs a follower from every quorum of each recorded list. So it has all commits of those lists, and their
- *       leaders can commit no more.
- *   <li>The leader and its learners record all these lists, and the leader's own, before they write the epoch as their current one.
- *   <li>Once the leader is established, they keep only its list. A server with an older record then finds a later history in every quorum.
- *   <li>Only {@code paddock recover} starts a guard. A server without a record gets one only from a server that has one.
- *   <li>A leader ends the guard when all usual voters follow it with the usual list. The end is final, and spreads in notifications.
- *   <li>A server takes the end only from a server with the same voters. So a server with an outdated list stays guarded.
+ *   <li>Besides its own quorum, a new leader needs a follower from every quorum of each recorded list. So the new leader has all commits
+ *       that were made under those lists, and their leaders can no longer commit.
+ *   <li>The leader and its learners record all these lists, and the leader's own list, before they write the epoch as their current epoch.
+ *   <li>Once the leader is established, they keep only the leader's list. A server with an older record then finds a later history in every
+ *       quorum.
+ *   <li>Only {@code paddock recover} starts a guard. A server without a record can get a record only from a server that has one.
+ *   <li>The <em>usual</em> list is the list from before the recovery. A leader ends the guard when all voters of that list follow it and
+ *       use that list. The end is final, and is announced in notifications.
+ *   <li>A server accepts that announcement only from a server with the same voters. So a server with an outdated list remains guarded.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -40,7 +42,7 @@ final class VoterGuard {
     private final RecoveryState state;
     private final GuardReports others;
 
-    /** On disk before any later change of the history. */
+    /** This record reaches the disk before any later change of the history. */
     private RecordedVoters stored = RecordedVoters.NONE;
 
     VoterGuard(History history, Configuration configuration, RecoveryState state, GuardReports others) {
@@ -72,7 +74,7 @@ final class VoterGuard {
                 && (!recorded().lists().isEmpty() || others.isActiveAnywhere(state.id()));
     }
 
-    /** Returns null without a recovery. */
+    /** Returns null if this server's data was never recovered. */
     RecoveryProgress progress() {
         Ensemble usual = recorded().usual();
         if (isActive()) {
@@ -94,7 +96,10 @@ final class VoterGuard {
                 .orElse(null);
     }
 
-    /** Each half of an even list meets all of its quorums. Only the half with the lowest ID counts, or the two could move to different lists. */
+    /**
+     * True if the servers include a member of every quorum of the list. With an even number of voters, that is true of both halves. Only
+     * the half with the lowest ID counts, or the two halves could move to different lists.
+     */
     private static boolean mayEnd(Ensemble list, LongPredicate servers) {
         return list.isQuorum(servers)
                 || (!list.isQuorum(servers.negate())
@@ -107,7 +112,10 @@ final class VoterGuard {
                 .toList();
     }
 
-    /** A committed reconfig has had the quorums of both lists. Its version is the zxid of a transaction. */
+    /**
+     * True if a reconfig has replaced the list. A committed reconfig had a quorum of both lists, and its version is the zxid of a
+     * transaction.
+     */
     private boolean isReconfigured(Ensemble list) {
         long version = configuration.current().version();
         return Zxid.counter(version) != 0
@@ -115,12 +123,12 @@ final class VoterGuard {
                 && Zxid.epoch(version) > state.id().epoch();
     }
 
-    /** Whether this server may follow a leader with that list, whatever its own list says. */
+    /** True if this server may follow a leader with the given list, regardless of its own list. */
     boolean isRecorded(Ensemble list) {
         return recorded().lists().stream().anyMatch(list::sameVoters);
     }
 
-    /** This server is about to begin an epoch as its leader. */
+    /** Called when this server is about to begin an epoch as the leader. */
     void onLeading(EnsembleEffects effects) {
         List<Ensemble> lists = new ArrayList<>(otherLists());
         lists.add(configuration.current());
@@ -133,7 +141,7 @@ final class VoterGuard {
         return (members + recorded().toComments()).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Takes the data of NEWLEADER, which may be null. ZooKeeper and earlier releases send only their own list. */
+    /** Handles the data of NEWLEADER, which may be null. ZooKeeper and earlier releases send only their own list. */
     void onAnnounced(byte[] data, EnsembleEffects effects) {
         String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
         RecordedVoters announced = RecordedVoters.fromComments(text);
@@ -144,12 +152,12 @@ final class VoterGuard {
         }
     }
 
-    /** This server has an established leader, or its members have changed under one. */
+    /** Called when this server has an established leader, and when the members change under that leader. */
     void onServing(EnsembleEffects effects) {
         List<Ensemble> lists = recorded().lists();
         Ensemble last = lists.isEmpty() ? configuration.current() : lists.get(lists.size() - 1);
-        Ensemble inForce = isReconfigured(last) ? configuration.current() : last;
-        update(List.of(inForce), effects);
+        Ensemble active = isReconfigured(last) ? configuration.current() : last;
+        update(List.of(active), effects);
     }
 
     void endIfUsualVotersServe(Leading role, long ownSid, EnsembleEffects effects) {
@@ -163,21 +171,24 @@ final class VoterGuard {
         List<Followership.Standing> followers = role.followership().learners().stream()
                 .filter(learner -> learner.follower() && configuration.current().peer(learner.sid()) != null)
                 .toList();
-        boolean areBack = followers.stream().allMatch(this::servesWithOurList)
+        boolean haveRejoined = followers.stream().allMatch(this::servesWithOurList)
                 && usual.voters().stream()
                         .allMatch(sid -> sid == ownSid || followers.stream().anyMatch(each -> each.sid() == sid));
-        if (areBack) {
+        if (haveRejoined) {
             end(effects);
         }
     }
 
-    /** The dynamic list with the highest version spreads. One from before the recovery would lose to the list of any server that returns. */
+    /** The dynamic list with the highest version spreads. A list from before the recovery would lose to the list of any server that rejoins. */
     private boolean hasOutrankedList() {
         return configuration.changeable()
                 && Zxid.epoch(configuration.current().version()) < state.id().epoch();
     }
 
-    /** A follower that serves has this leader's epoch on disk. A dynamic list reaches it in the log, and a static one only from its operator. */
+    /**
+     * A serving follower has this leader's epoch on disk. It receives a dynamic list through the log, and a static list only from an
+     * operator.
+     */
     private boolean servesWithOurList(Followership.Standing follower) {
         Ensemble list = configuration.current();
         return follower.serves()
@@ -186,7 +197,10 @@ final class VoterGuard {
                         : others.hasVotersOf(follower.sid(), list));
     }
 
-    /** A server that has had no leader since the recovery still needs its cutoff. The end waits for a truncation or a snapshot, which may replace the tree. */
+    /**
+     * Ends the guard if another member has reported the end. A server that has had no leader since the recovery must wait, because it still
+     * needs its cutoff. The end also waits while a truncation or a snapshot is in progress, because either may replace the tree.
+     */
     void adoptReportedEnd(EnsembleEffects effects) {
         if (state.id().hasServed(history.currentEpoch())
                 && !state.isSuperseded()
@@ -197,7 +211,7 @@ final class VoterGuard {
         }
     }
 
-    /** Keeps that record, or that end, for the recovery that the tree names now. */
+    /** Transfers the previous record, whether active or ended, to the recovery that the tree names now. */
     void carryOver(RecordedVoters before, EnsembleEffects effects) {
         if (before.recovery() != 0) {
             record(new RecordedVoters(state.id().fingerprint(), before.lists(), before.usual(), null), effects);
@@ -215,7 +229,7 @@ final class VoterGuard {
         }
     }
 
-    /** Addresses differ from leader to leader, and must not cost a failover more fsyncs. */
+    /** Persists the record if it has changed. Addresses are not compared: they differ between leaders, and would add fsyncs to a failover. */
     private void record(RecordedVoters next, EnsembleEffects effects) {
         List<Ensemble> old = stored.lists();
         boolean isSameRecovery = next.recovery() == stored.recovery();
