@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which connection of this server may use each session, and for how long that session is safe from expiry. An entry stays until its session ends,
- * because the writes of a closed connection can still arrive. Owned by the replica thread.
+ * Tracks which connection of this server may use each session, and for how long that session is safe from expiry. An entry remains until
+ * its session ends, because the writes of a closed connection can still arrive. Owned by the replica thread.
  */
 public final class Attachments {
 
     /**
-     * @param activeMs when the client was active, by {@link StepTime#nowMs}
-     * @param reportedMs when the activity was reported to the role, by {@link StepTime#memberMs}
+     * @param activeMs when the client was active, on the clock of {@link StepTime#nowMs}
+     * @param reportedMs when the activity was reported to the role, on the clock of {@link StepTime#memberMs}
      */
     private record Activity(Attachment attachment, long activeMs, long reportedMs) {}
 
@@ -34,7 +34,7 @@ public final class Attachments {
 
     private final Map<Long, Attachment> bySession = new LinkedHashMap<>();
     private final ArrayDeque<Activity> unconfirmed = new ArrayDeque<>();
-    /** Includes those that a newer connection has replaced: their clients wait for a response too. */
+    /** The pending reconnects. Includes attachments that a newer connection has replaced, because their clients wait for a response too. */
     private final Set<Attachment> resuming = new LinkedHashSet<>();
 
     private ResponseLease.OfServer leases = new ResponseLease.OfServer();
@@ -44,7 +44,7 @@ public final class Attachments {
         this.time = time;
     }
 
-    /** May return null. */
+    /** Returns the session's attachment, or null. */
     Attachment of(long sessionId) {
         return bySession.get(sessionId);
     }
@@ -64,7 +64,7 @@ public final class Attachments {
         Attachment attachment = new Attachment(sessionId, connection, timeoutMs, time.nowMs(), leases);
         Attachment former = bySession.put(sessionId, attachment);
         if (former != null) {
-            former.revoke(); // Its event loop closes it when the new connection opens.
+            former.revoke(); // The old connection's event loop closes it when the new connection opens.
             attachment.onMarker(former.lastMarker());
         }
         return attachment;
@@ -72,18 +72,21 @@ public final class Attachments {
 
     // Reconnecting.
 
-    /** A client wants to continue its session. The role then calls {@link #grant} or {@link #refuse}. */
+    /** Called when a client asks to resume its session. The role then calls {@link #grant} or {@link #refuse}. */
     public Resumption beginResumption(long sessionId, ClientConnection connection, int timeoutMs) {
         Attachment attachment = replace(sessionId, connection, timeoutMs);
         resuming.add(attachment);
         return new Resumption(attachment);
     }
 
-    /** Everything that the session's earlier connections can have written is committed here, or precedes the marker that the token names. */
+    /**
+     * Lets the client resume its session. Every write of the session's earlier connections must be committed on this server, or must
+     * precede the marker that the token identifies.
+     */
     public void grant(Resumption resumption, long token) {
         Attachment attachment = resumption.attachment();
         if (!resuming.remove(attachment)) {
-            return; // Refused before its sync was answered.
+            return; // The reconnect was refused before its sync completed.
         }
         attachment.setToken(token);
         closeIfFenced(attachment);
@@ -97,7 +100,7 @@ public final class Attachments {
     /**
      * Tells the client that it cannot resume its session.
      *
-     * @param inTree the session's end is not committed, so a later leader may continue it
+     * @param inTree true if the session's end is not committed, so that a later leader may continue the session
      */
     public void refuse(Resumption resumption, boolean inTree) {
         Attachment attachment = resumption.attachment();
@@ -110,7 +113,7 @@ public final class Attachments {
         }
     }
 
-    /** The leader is gone, and may or may not have proposed the markers. */
+    /** Cancels all pending reconnects, because the leader is gone and may or may not have proposed their markers. */
     public void cancelResumptions() {
         for (Attachment attachment : resuming) {
             close(attachment, CloseReason.SESSION_MOVED);
@@ -137,7 +140,10 @@ public final class Attachments {
         }
     }
 
-    /** The zxid of the session's last marker since it has been attached here, or 0. It also fences connections that were replaced here. */
+    /**
+     * Returns the zxid of the session's last marker since the session was attached to this server, or 0. That marker also fences the
+     * connections that were replaced on this server.
+     */
     public long lastMarker(long sessionId) {
         Attachment attachment = of(sessionId);
         return attachment == null ? 0 : attachment.lastMarker();
@@ -164,7 +170,7 @@ public final class Attachments {
         }
     }
 
-    /** The term has ended, so nothing arrives from its connections any more. */
+    /** Called when the term (period of serving) has ended. No more requests arrive from its connections. */
     public void clear() {
         bySession.clear();
         unconfirmed.clear();
@@ -174,7 +180,7 @@ public final class Attachments {
 
     // Confirming.
 
-    /** Until then, by {@link StepTime#nowMs}, every connection may get responses. */
+    /** Allows responses on every connection until the given time, on the clock of {@link StepTime#nowMs}. */
     public void connectedUntil(long ms) {
         leases.connectedUntil(ms);
     }
@@ -201,8 +207,8 @@ public final class Attachments {
     }
 
     /**
-     * Reports the unconfirmed activity to a new role. A report has no time, so old activity would renew a dead client's session. A live client has pinged
-     * again within a third of its timeout.
+     * Reports the unconfirmed activity to a new role. A report has no timestamp, so old activity would renew a dead client's session.
+     * Activity older than a third of the timeout is therefore dropped; a live client has pinged again by then.
      */
     public void reportAgain(Serving serving) {
         for (int left = unconfirmed.size(); left > 0; left--) {

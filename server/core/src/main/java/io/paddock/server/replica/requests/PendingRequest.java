@@ -30,12 +30,12 @@ public final class PendingRequest implements WriteRequest.Origin {
     /** Whether the request went to the leader with a fencing token. */
     private boolean fenced;
 
-    /** The leader would not understand the request, and was sent a substitute. */
+    /** True if the leader does not support the request, and was sent a substitute. */
     private boolean unsupported;
 
     /**
-     * @param number orders the requests of this server
-     * @param attachment null if the connection has no claim to the session
+     * @param number the sequence number of the request on this server
+     * @param attachment null if the connection is not attached to the session
      */
     PendingRequest(long number, WriteRequest request, ClientConnection connection, Attachment attachment) {
         this.number = number;
@@ -117,12 +117,15 @@ public final class PendingRequest implements WriteRequest.Origin {
                         request.identities());
     }
 
-    /** Every leader turns a multi without a body into an error transaction. So the refusal keeps its place among the connection's other writes. */
+    /**
+     * Every leader turns a multi without a body into an error transaction. So the error response stays in order with the connection's other
+     * writes.
+     */
     private WriteRequest substitute() {
         return new WriteRequest(null, request.sessionId(), request.cxid(), OpCode.MULTI, null, request.identities());
     }
 
-    /** Returns what the client is told about this request's transaction. */
+    /** Returns the outcome to send to the client for this request's transaction. */
     public Outcome outcome(Txn txn, Outcome applied) {
         if (unsupported && applied.err() == ErrorCode.MARSHALLING_ERROR.code()) {
             return new Outcome(OpCode.ERROR, ErrorCode.UNIMPLEMENTED.code(), null, null, null);
@@ -140,7 +143,7 @@ public final class PendingRequest implements WriteRequest.Origin {
                 && header.cxid() == request.cxid()
                 && mayBecome(header.type())
                 && !(fenced && txn.zxid() < attachment.token())
-                // Before a later marker, such an error is for an older connection that used the same xid.
+                // Until a later marker is applied, such an error belongs to an older connection that used the same xid.
                 && !(fenced && !attachment.isRevoked() && SessionMarker.isSessionMoved(txn));
     }
 

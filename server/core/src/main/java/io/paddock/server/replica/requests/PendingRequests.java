@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 /**
  * The requests of this server's clients, from their submission to their response, in every role and between two roles.
  *
- * <p>A leader proposes the writes of one server in the order in which they were sent. So a committed transaction is
- * either the result of the oldest pending write, or of none. That also holds in the history of a later leader, where
- * the surviving writes are a prefix of those sent.
+ * <p>A leader proposes the writes of one server in the order in which they were sent. So a committed transaction is either the result of
+ * the oldest pending write, or of no pending write. That also holds in the history of a later leader, where the surviving writes are a
+ * prefix of the sent writes.
  *
  * <p>Owned by the replica thread.
  */
@@ -39,11 +39,11 @@ public final class PendingRequests {
     private final LocalSessions locals;
     private final AppliedStream stream;
 
-    /** Sent to a leader, oldest first. */
+    /** The writes that were sent to a leader, oldest first. */
     private final ArrayDeque<PendingRequest> writes = new ArrayDeque<>();
-    /** Sent to a leader. */
+    /** The syncs that were sent to a leader. */
     private final Set<PendingRequest> syncs = new LinkedHashSet<>();
-    /** Submitted during a hold. */
+    /** The requests that were submitted during a hold, while the server keeps its connections open without a leader. */
     private final List<PendingRequest> unsent = new ArrayList<>();
 
     /** Null during a hold. */
@@ -83,7 +83,7 @@ public final class PendingRequests {
         if (serving == null) {
             unsent.add(request);
         } else if (serving != Serving.NOBODY) {
-            // Not earlier: if a hold drops the request, the session must still be local.
+            // Upgrade the session only now: if a hold drops the request, the session must still be local.
             if (request.isAttached() && locals.mustBecomeGlobal(request.request())) {
                 locals.handOver(request.request().sessionId());
                 submit(PendingRequest.creation(request.number(), request.attachment()));
@@ -93,7 +93,7 @@ public final class PendingRequests {
         }
     }
 
-    /** The request gets no response, and its event loop closes the connection. */
+    /** Drops the request. The client gets no response, and the event loop closes the connection. */
     private void drop(PendingRequest request) {
         if (request.createsSession()) {
             locals.endUpgrade(request.request().sessionId());
@@ -114,17 +114,21 @@ public final class PendingRequests {
             }
             return taken;
         } else if (serving == null && txn.header().cxid() != 0 && !SessionMarker.isSessionMoved(txn)) {
-            // A write of a held connection should have matched. Sending its writes again could repeat one.
+            // A write from a held connection should have matched. Resending that connection's writes could duplicate
+            // one of them.
             attachments.close(attachments.of(txn.header().sessionId()), CloseReason.UNKNOWN_OUTCOME);
         }
         return null;
     }
 
-    /** The leader has answered a sync of a client, or the sync that ends a reconnect under a leader without markers. */
+    /**
+     * Called when the leader has responded to a sync: a client's sync, a barrier, or the sync that ends a reconnect under a leader without
+     * markers.
+     */
     public void onSynced(WriteRequest.Origin origin) {
         if (origin instanceof Resumption resumption) {
-            // Behind a ZooKeeper observer master, the history has markers, but nothing says which one is this
-            // connection's.
+            // With a ZooKeeper observer master, the history has markers, but this server cannot tell which marker
+            // belongs to this connection.
             attachments.grant(resumption, SessionMarker.NO_TOKEN);
         } else if (origin instanceof Barrier) {
             barrierPassed = true;
@@ -134,8 +138,8 @@ public final class PendingRequests {
     }
 
     /**
-     * An observer master has refused this write, because the session has moved to another of its servers. A client may repeat an xid, so the xid does
-     * not identify the write. The connection closes anyway, so all its writes are dropped.
+     * Called when an observer master has refused this write, because the session has moved to another server that it serves. A client may
+     * repeat an xid, so the xid does not identify the write. The connection closes anyway, so all its writes are dropped.
      */
     void onReturned(ForwardedRequest write) {
         for (Iterator<PendingRequest> all = writes.iterator(); all.hasNext(); ) {
@@ -165,7 +169,7 @@ public final class PendingRequests {
         barrierPassed = false;
     }
 
-    /** During a hold: asks the leader to answer when it has committed everything that it has received. */
+    /** Asks the leader to respond when it has committed everything that it has received. Call only during a hold. */
     public void sendBarrier(Serving learner) {
         learner.syncAll(new Barrier());
     }
@@ -179,7 +183,7 @@ public final class PendingRequests {
         writes.forEach(write -> attachments.close(write.attachment(), CloseReason.UNKNOWN_OUTCOME));
     }
 
-    /** Sends all requests to a new role, in their original order. Returns how many writes were sent before. */
+    /** Sends all requests to a new role, in their original order. Returns the number of writes that were sent for a second time. */
     public int resume(Serving next) {
         int repeated = (int) writes.stream().filter(PendingRequest::isAttached).count();
         List<PendingRequest> all = Stream.of(writes, syncs, unsent)
@@ -198,7 +202,7 @@ public final class PendingRequests {
         return repeated;
     }
 
-    /** The term has ended, so nobody waits for an answer. */
+    /** Called when the term (period of serving) has ended, so that no client waits for a response. */
     public void clear() {
         serving = Serving.NOBODY;
         locals.endUpgrades();
