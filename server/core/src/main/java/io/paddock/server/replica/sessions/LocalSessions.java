@@ -30,7 +30,7 @@ import java.util.Set;
  */
 public final class LocalSessions {
 
-    /** Each takes a line of the log, and no PING leaves meanwhile. */
+    /** The maximum number of sessions that expire in one tick. Each expiry logs a message, and no PING is sent meanwhile. */
     private static final int ENDED_PER_TICK = 1_000;
 
     private final SessionTable table;
@@ -58,7 +58,7 @@ public final class LocalSessions {
         return table.count();
     }
 
-    /** Local sessions may use the space that the tree leaves free, and a share of their own when it is full. */
+    /** Local sessions may use the heap that the tree leaves free, or a reserved share when the tree is full. */
     public boolean admitsAnother(Capacity capacity, long treeBytes) {
         long bytes = (long) count() * Footprint.SESSION_BYTES;
         boolean fits = bytes < Math.max(capacity.sessionBytes(), capacity.treeBytes() - treeBytes);
@@ -73,7 +73,7 @@ public final class LocalSessions {
         stream.opened(new SessionOpened(connection, id, timeoutMs));
     }
 
-    /** False if it is none of these. */
+    /** Resumes a local session. Returns false if the ID is not that of a local session. */
     public boolean tryResume(long id, int timeoutMs, ClientConnection connection) {
         boolean ours = table.resume(id, timeoutMs, connection, clock.nowMs());
         if (ours) {
@@ -90,7 +90,7 @@ public final class LocalSessions {
         return true;
     }
 
-    /** Ends one, and tells its client behind everything that it was told before. */
+    /** Closes a local session. The client gets the response after all its earlier responses. */
     public void close(WriteRequest request, long lastZxid) {
         end(request.sessionId());
         if (request.origin() != null) {
@@ -112,17 +112,17 @@ public final class LocalSessions {
         }
     }
 
-    /** This server has a leader again, so clients can reconnect. */
+    /** Called when this server has a leader again, so that clients can reconnect. */
     public void onServing() {
         table.awaitReturns(clock.nowMs());
     }
 
-    /** None of them can be gone on with from here on. */
+    /** Ends all local sessions. None of them can be resumed afterwards. */
     public void endAll() {
         table.ids().forEach(this::end);
     }
 
-    /** Whether all servers have to know of the session before this request is made. */
+    /** True if the session must be upgraded to a global session before this request is sent. */
     public boolean mustBecomeGlobal(WriteRequest request) {
         return newSessions == SessionScope.LOCAL_UNTIL_EPHEMERAL
                 && contains(request.sessionId())
@@ -140,17 +140,20 @@ public final class LocalSessions {
         return upgrading.contains(id);
     }
 
-    /** The session's creation is committed or dropped. */
+    /** Called when the creation of the global session has been committed or dropped. */
     public void endUpgrade(long id) {
         upgrading.remove(id);
     }
 
-    /** All pending creations are dropped. */
+    /** Called when all pending creations have been dropped. */
     public void endUpgrades() {
         upgrading.clear();
     }
 
-    /** What the client is told: that its session is local, where the leader only knows that it is not in its table. */
+    /**
+     * Returns the outcome to send to the client. If a local session creates an ephemeral znode, the leader reports an expired session,
+     * because the session is not in its table. This method replaces that error with the one for local sessions.
+     */
     public Outcome toClient(WriteRequest request, Outcome outcome) {
         boolean refused = outcome.err() == ErrorCode.SESSION_EXPIRED.code()
                 && contains(request.sessionId())

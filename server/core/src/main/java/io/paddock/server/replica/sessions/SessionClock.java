@@ -3,8 +3,9 @@ package io.paddock.server.replica.sessions;
 import io.paddock.server.replica.context.StepTime;
 
 /**
- * The clock by which sessions expire. It runs only while this server could hear their clients (hazards H34 and H53). The owner renews the clock at
- * each tick, and the clock stops soon after the last renewal. So a pause of the process and an outage need no rules of their own.
+ * The clock for session expiry. It runs only while this server is able to receive heartbeats from the clients (hazards H34 and H53). The
+ * owner renews the clock at each tick, and the clock stops soon after the last renewal. So process pauses and outages need no special
+ * handling.
  *
  * <p>Owned by the replica thread.
  */
@@ -12,14 +13,14 @@ public final class SessionClock {
     private final StepTime time;
     private final long renewalMs;
 
-    /** In step time. */
+    /** The {@link StepTime#nowMs} at which this clock stops unless it is renewed. */
     private long runsUntilMs;
     /** The total length of all stops so far. */
     private long stoppedMs;
     /** This clock's time at its latest stop, or at its start. */
     private long lastStopMs;
 
-    /** Starts at the time of the step, and runs for {@code renewalMs} after that and after each renewal. */
+    /** Creates a clock that starts at the current step time, and runs for {@code renewalMs} after its start and after each renewal. */
     public SessionClock(StepTime time, long renewalMs) {
         this.time = time;
         this.renewalMs = renewalMs;
@@ -27,7 +28,7 @@ public final class SessionClock {
         this.lastStopMs = time.nowMs();
     }
 
-    /** Lets the clock run on. The argument is the time since this server was last able to hear its clients. */
+    /** Keeps the clock running. {@code agoMs} is the time since this server was last able to receive heartbeats from its clients. */
     public void renew(long agoMs) {
         countStop();
         runsUntilMs = Math.max(runsUntilMs, time.nowMs() - Math.min(agoMs, renewalMs) + renewalMs);
@@ -43,13 +44,13 @@ public final class SessionClock {
         return Math.max(lastStopMs, stepMs - stoppedMs);
     }
 
-    /** Returns the step time at which this clock will show that time, unless it stops again. */
+    /** Returns the step time at which this clock will reach {@code clockMs}, unless it stops again. */
     public long toStepTime(long clockMs) {
         countStop();
         return clockMs + stoppedMs;
     }
 
-    /** A test that advances the time by hand has paused nothing. */
+    /** Accounts for a stop since the last renewal. A test that advances the time manually causes no stop. */
     private void countStop() {
         if (time.nowMs() > runsUntilMs && !time.isManual()) {
             lastStopMs = runsUntilMs - stoppedMs;
