@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The result of a write or sync.
  *
- * @param zxid of its transaction
+ * @param zxid the zxid of the request's transaction
  * @param outcome null if the session has moved to another connection; the event loop then closes this connection without a response
  * @param readsBefore the results of the deferred reads that the replica looked up before it applied the write; only the write's event loop
  *     reads the list, and empties it

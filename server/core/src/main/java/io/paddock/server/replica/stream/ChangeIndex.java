@@ -12,7 +12,7 @@ import java.util.Collection;
  */
 final class ChangeIndex {
 
-    /** An entry is a key, with the number of a change in these low bits. */
+    /** An entry consists of a key in the high bits, and the number of a change in this many low bits. */
     private static final int NUMBER_BITS = 8;
 
     static final int CHANGES_MAX = 1 << NUMBER_BITS;
@@ -22,20 +22,20 @@ final class ChangeIndex {
     private static final int RECURSIVE = 2;
     private static final long ROOT_HASH = 1;
 
-    /** Sorted. */
+    /** The entries in ascending order. */
     private final int[] entries;
 
-    /** By the high bits of the keys: most searches end here. */
+    /** Has one bit for each value of the keys' high bits. Most searches end at this filter. */
     private final BitSet filter = new BitSet(1 << FILTER_BITS);
 
     private ChangeIndex(int[] entries) {
         this.entries = entries;
         for (int entry : entries) {
-            filter.set(placeOf(entry));
+            filter.set(filterBitOf(entry));
         }
     }
 
-    /** Of those watches, sorted. */
+    /** Returns the keys of the given watches, in ascending order. */
     static int[] keysOf(Collection<Path> persistent, Collection<Path> recursive) {
         int[] keys = new int[persistent.size() + recursive.size()];
         int count = 0;
@@ -49,12 +49,12 @@ final class ChangeIndex {
         return keys;
     }
 
-    /** The numbers of the changes under these {@linkplain #keysOf keys}. Passes no entry twice. */
+    /** Returns the numbers of the changes that are indexed under these {@linkplain #keysOf keys}. Visits each entry at most once. */
     BitSet find(int[] keys) {
         BitSet numbers = new BitSet();
         int at = 0;
         for (int key : keys) {
-            if (filter.get(placeOf(key))) {
+            if (filter.get(filterBitOf(key))) {
                 int found = Arrays.binarySearch(entries, at, entries.length, key);
                 for (at = found < 0 ? ~found : found;
                         at < entries.length && (entries[at] & -CHANGES_MAX) == key;
@@ -74,7 +74,7 @@ final class ChangeIndex {
         return path.isRoot() ? ROOT_HASH : hash;
     }
 
-    /** Byte by byte, so that the hashes of all ancestors come on the way. */
+    /** Extends the hash by one byte. Hashing a path byte by byte also yields the hashes of all its ancestors. */
     private static long extended(long hash, int next) {
         return (hash + next) * 0x9E3779B97F4A7C15L;
     }
@@ -83,7 +83,7 @@ final class ChangeIndex {
         return (int) (extended(hash ^ (hash >>> Integer.SIZE), kind) >>> Integer.SIZE) & -CHANGES_MAX;
     }
 
-    private static int placeOf(int key) {
+    private static int filterBitOf(int key) {
         return key >>> (Integer.SIZE - FILTER_BITS);
     }
 
@@ -93,26 +93,26 @@ final class ChangeIndex {
         private int size;
         private int number;
 
-        /** @param ofChildren whether the children of its parent have changed too */
+        /** @param ofChildren true if the change also affects the parent's list of children */
         void add(Path path, boolean ofChildren) {
             long hash = ROOT_HASH;
             long parentHash = ROOT_HASH;
             for (byte next : path.utf8()) {
                 if (next == '/') {
                     parentHash = hash;
-                    enter(hash, RECURSIVE);
+                    addEntry(hash, RECURSIVE);
                 }
                 hash = extended(hash, next);
             }
-            enter(hash, RECURSIVE);
-            enter(path.isRoot() ? ROOT_HASH : hash, PERSISTENT);
+            addEntry(hash, RECURSIVE);
+            addEntry(path.isRoot() ? ROOT_HASH : hash, PERSISTENT);
             if (ofChildren) {
-                enter(parentHash, PERSISTENT);
+                addEntry(parentHash, PERSISTENT);
             }
             number++;
         }
 
-        private void enter(long hash, int kind) {
+        private void addEntry(long hash, int kind) {
             if (size == entries.length) {
                 entries = Arrays.copyOf(entries, 2 * size);
             }

@@ -22,39 +22,42 @@ import java.util.function.Consumer;
  */
 final class ChangePage {
 
-    /** A page that has so much takes no further change. */
+    /** A page is full once its encoded changes reach this size. */
     private static final int FULL_BYTES = 32 << 10;
 
-    /** The same of its lists. */
+    /** A page is also full once its ACL lists reach this size. */
     private static final int FULL_LIST_BYTES = 256 << 10;
 
     private static final WatchEventType[] TYPES = WatchEventType.values();
 
-    private final WireOutput packed = new WireOutput();
+    private final WireOutput encoded = new WireOutput();
 
-    /** Where each change begins, which is below {@link #FULL_BYTES}. */
+    /** The offset of each change. It is below {@link #FULL_BYTES}, so it fits into a char. */
     private final char[] starts = new char[ChangeIndex.CHANGES_MAX];
 
     private final List<List<Acl>> acls = new ArrayList<>();
 
-    /** In {@link #acls}: the tree has one object for each list. Never iterated. */
-    private final IdentityHashMap<List<Acl>, Integer> places = new IdentityHashMap<>();
+    /** The index of each list in {@link #acls}. Identity is enough, because the tree has one object for each list. Never iterated. */
+    private final IdentityHashMap<List<Acl>, Integer> aclIndexes = new IdentityHashMap<>();
 
-    /** Of its lists, as they are sent: the tree may let go of any. */
+    /** The encoded size of the ACL lists. They count toward the page's size, because the tree may no longer reference them. */
     private long listBytes;
 
     private int count;
     private long lastZxid;
 
-    /** Made by the first reader that needs it, so that writes pay nothing. Several may do that at once: it is immutable, and any of them will do. It takes an int for each level of each path, beside {@link #bytes}. */
+    /**
+     * Built by the first reader that needs it, so that writes do not pay for it. Several readers may build it concurrently, which is safe
+     * because it is immutable and all copies are equal. It takes one int for each level of each path, in addition to {@link #bytes}.
+     */
     private ChangeIndex index;
 
     boolean isFull() {
-        return count == ChangeIndex.CHANGES_MAX || packed.size() >= FULL_BYTES || listBytes >= FULL_LIST_BYTES;
+        return count == ChangeIndex.CHANGES_MAX || encoded.size() >= FULL_BYTES || listBytes >= FULL_LIST_BYTES;
     }
 
     long bytes() {
-        return packed.size() + listBytes;
+        return encoded.size() + listBytes;
     }
 
     long lastZxid() {
@@ -63,20 +66,20 @@ final class ChangePage {
 
     @SuppressWarnings("EnumOrdinal") // The bytes never leave this object.
     void add(Change change) {
-        starts[count] = (char) packed.size();
+        starts[count] = (char) encoded.size();
         index = null;
-        packed.int64(change.zxid()).int32(change.type().ordinal()).path(change.path());
-        packed.int32(placeOf(change.acl())).int32(change.parent() == null ? -1 : placeOf(change.parentAcl()));
+        encoded.int64(change.zxid()).int32(change.type().ordinal()).path(change.path());
+        encoded.int32(indexOfAcl(change.acl())).int32(change.parent() == null ? -1 : indexOfAcl(change.parentAcl()));
         count++;
         lastZxid = change.zxid();
     }
 
-    @SuppressWarnings("ReferenceEquality") // Lists can be long, and an entry too many does no harm.
-    private int placeOf(List<Acl> acl) {
+    @SuppressWarnings("ReferenceEquality") // Lists can be long, and a duplicate entry does no harm.
+    private int indexOfAcl(List<Acl> acl) {
         if (!acls.isEmpty() && acls.get(acls.size() - 1) == acl) {
             return acls.size() - 1;
         }
-        Integer known = places.putIfAbsent(acl, acls.size());
+        Integer known = aclIndexes.putIfAbsent(acl, acls.size());
         if (known != null) {
             return known;
         }
@@ -85,7 +88,10 @@ final class ChangePage {
         return acls.size() - 1;
     }
 
-    /** Shows the changes behind that zxid that the {@link ChangeIndex} has under these keys. Answers how many it has decoded. */
+    /**
+     * Calls the action for each change after {@code zxid} that the {@link ChangeIndex} has under these keys. Returns the number of changes
+     * decoded.
+     */
     int forEach(int[] keys, long zxid, Consumer<Change> action) {
         BitSet numbers = index().find(keys);
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
@@ -97,20 +103,20 @@ final class ChangePage {
         return numbers.cardinality();
     }
 
-    /** Of the changes that {@link #forEach} would show. */
+    /** Returns the encoded size of the changes that {@link #forEach} would pass to its action. */
     int bytesUnder(int[] keys, long zxid) {
         BitSet numbers = index().find(keys);
         int bytes = 0;
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
-            if (BigEndian.int64(packed.array(), starts[number]) > zxid) {
-                bytes += (number + 1 < count ? starts[number + 1] : packed.size()) - starts[number];
+            if (BigEndian.int64(encoded.array(), starts[number]) > zxid) {
+                bytes += (number + 1 < count ? starts[number + 1] : encoded.size()) - starts[number];
             }
         }
         return bytes;
     }
 
     private ChangeIndex index() {
-        ChangeIndex known = index; // Read once: nothing orders it among the readers.
+        ChangeIndex known = index; // Read the field only once, because readers race on it.
         if (known == null) {
             ChangeIndex.Builder builder = new ChangeIndex.Builder();
             for (int number = 0; number < count; number++) {
@@ -124,7 +130,7 @@ final class ChangePage {
     }
 
     private Change read(int number) {
-        WireInput in = new WireInput(packed.array(), starts[number], packed.size());
+        WireInput in = new WireInput(encoded.array(), starts[number], encoded.size());
         long zxid = in.int64();
         WatchEventType type = TYPES[in.int32()];
         Path path = in.path();
@@ -136,12 +142,12 @@ final class ChangePage {
     }
 
     void clear() {
-        if (packed.size() > 2 * FULL_BYTES) {
-            packed.release();
+        if (encoded.size() > 2 * FULL_BYTES) {
+            encoded.release();
         }
-        packed.clear();
+        encoded.clear();
         acls.clear();
-        places.clear();
+        aclIndexes.clear();
         listBytes = 0;
         count = 0;
         index = null;

@@ -6,11 +6,11 @@ import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 
 /**
- * The origin of a write that an event loop has submitted. It comes back in the {@link Answer}.
+ * The origin of a write that an event loop has submitted. The replica returns it in the {@link Answer}.
  *
- * @param loop identifies the event loop: every loop sees all answers
- * @param request belongs to the event loop; the replica never looks into it
- * @param readsBefore the requests that this write has overtaken, in order; the event loop empties the list when it reaches the answer
+ * @param loop identifies the event loop, because every loop sees all responses
+ * @param request belongs to the event loop; the replica never inspects it
+ * @param readsBefore the requests that this write has overtaken, in order; the event loop empties the list when it processes the response
  */
 public record ClientWrite(
         WakeFilter loop, Object request, int frameBytes, List<DeferredRead> readsBefore, DeferredReadLookup lookup)

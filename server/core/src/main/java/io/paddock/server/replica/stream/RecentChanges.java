@@ -15,24 +15,24 @@ import java.util.function.Consumer;
  * <p>Guarded by the tree lock.
  */
 public final class RecentChanges {
-    /** A minute at 500 changes a second. */
+    /** Enough for about a minute at 500 changes per second. */
     private static final int PAGES_MAX = 128;
 
     private static final long BYTES_MAX = 4 << 20;
 
     private final ArrayDeque<ChangePage> pages = new ArrayDeque<>();
 
-    /** Of the full pages. */
+    /** The total size of the full pages. */
     private long bytes;
 
-    /** Everything that came behind this zxid is here. */
+    /** The pages contain all changes after this zxid. */
     private long since;
 
     RecentChanges(long lastZxid) {
         restart(lastZxid);
     }
 
-    /** The tree is another one, which has come so far. */
+    /** Discards all changes, because the tree was replaced. {@code lastZxid} is the last zxid of the new tree. */
     void restart(long lastZxid) {
         pages.clear();
         pages.add(new ChangePage());
@@ -43,47 +43,51 @@ public final class RecentChanges {
     void add(List<Change> changes) {
         for (int i = 0; i < changes.size(); i++) {
             if (pages.getLast().isFull()) {
-                turnPage();
+                startNextPage();
             }
             pages.getLast().add(changes.get(i));
         }
     }
 
-    private void turnPage() {
+    private void startNextPage() {
         bytes += pages.getLast().bytes();
         ChangePage free = null;
         while (pages.size() > PAGES_MAX || bytes > BYTES_MAX) {
             free = pages.remove();
             bytes -= free.bytes();
-            since = free.lastZxid(); // Others of the same transaction may be on the next page.
+            since = free.lastZxid(); // Other changes of the same transaction may be on the next page.
             free.clear();
         }
         pages.add(free == null ? new ChangePage() : free);
     }
 
-    /** Whether all changes behind that zxid are here. */
+    /** True if all changes after the given zxid are still available. */
     public boolean reachBackTo(long zxid) {
         return zxid >= since;
     }
 
     /**
-     * Passes on, in order, the changes after that zxid that would fire such watches, and seldom others. When a leader is lost all clients ask at once, so none may go through everything.
+     * Calls the action, in order, for each change after {@code zxid} that would trigger the given watches. Occasionally the action gets
+     * other changes too. All clients reconnect at once after a leader fails, so this method must not scan all changes.
      *
-     * @return how many changes it has looked at
+     * @return the number of changes that were examined
      */
     public int forEachWatched(
             Collection<Path> persistent, Collection<Path> recursive, long zxid, Consumer<Change> action) {
         int[] keys = ChangeIndex.keysOf(persistent, recursive);
-        int lookedAt = 0;
+        int examined = 0;
         for (ChangePage page : pages) {
             if (page.lastZxid() > zxid && keys.length > 0) {
-                lookedAt += page.forEach(keys, zxid, action);
+                examined += page.forEach(keys, zxid, action);
             }
         }
-        return lookedAt;
+        return examined;
     }
 
-    /** Whether what {@link #forEachWatched} shows has more than so many bytes, which are about those of its events. Decodes none of it. */
+    /**
+     * True if the changes that {@link #forEachWatched} would pass on exceed {@code bytesMax}. Their encoded size approximates the size of
+     * the watch events. Decodes no change.
+     */
     public boolean areWatchedLongerThan(
             int bytesMax, Collection<Path> persistent, Collection<Path> recursive, long zxid) {
         int[] keys = ChangeIndex.keysOf(persistent, recursive);
