@@ -12,7 +12,7 @@ final class Activation {
     /**
      * Activates the members.
      *
-     * @param appointed their leader
+     * @param appointed the leader of the new members
      * @param asVoter whether the learner joined its leader as a voter
      * @return the next role; null if the learner keeps its role and its leader
      */

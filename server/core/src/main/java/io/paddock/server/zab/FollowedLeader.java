@@ -32,32 +32,32 @@ final class FollowedLeader {
     private final Master master;
     private final long link;
     private long epoch;
-    /** Null while there is none. */
-    private LearnerEpochRollover ahead;
-    /** LEADERINFO of the one behind that, which came before our disk was ready for it; else null. */
-    private QuorumPacket later;
+    /** The rollover to the next epoch; null unless a rollover is in progress. */
+    private LearnerEpochRollover rollover;
+    /** The LEADERINFO of a second rollover that arrived before the first one was on disk; otherwise null. */
+    private QuorumPacket nextLeaderInfo;
 
     private final LeaderInfo info;
     private final LeaderSilence silence;
     private final ActiveSessions heard = new ActiveSessions();
     private final SessionReports reports = new SessionReports();
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
-    /** As of the last PING, so that a pause of this server does not count. */
+    /** Updated only on a PING, so that a pause of this server does not count. */
     private boolean reportsOverdue;
 
     /** When the first PING since the last confirmation arrived; {@link Long#MAX_VALUE} if none has. */
     private long unconfirmedSinceMs = Long.MAX_VALUE;
-    /** As of the last PING. On a slow network, confirmations are overdue but keep arriving. */
+    /** Updated on each PING. Differs from {@link #reportsOverdue}: on a slow network, confirmations are overdue but keep arriving. */
     private boolean confirmationsStopped;
 
     private ClientSide clients = ClientSide.NOBODY;
-    /** The last that it had proposed when it sent its last PING. */
+    /** The leader's last proposed zxid, as of its last PING. */
     private long lastZxid;
 
-    /** The ensemble's; null until the leader announces it. */
+    /** The ensemble's capacity; null until the leader announces it. */
     private Capacity capacity;
 
-    /** This server's, as it was last sent; null before the first. */
+    /** This server's capacity as last reported; null before the first report. */
     private Capacity reported;
 
     FollowedLeader(Self self, Master master, long link, long epoch, LeaderInfo info, long nowMs) {
@@ -90,7 +90,7 @@ final class FollowedLeader {
         return reportsOverdue;
     }
 
-    /** Whether the master is silent, has lost its own quorum or leader, or does not hear this server. */
+    /** True if the master is silent, has lost its own quorum or leader, or does not receive this server's packets. */
     boolean isCutOff() {
         return confirmationsStopped || silence.cutOffMs() > 0;
     }
@@ -107,9 +107,9 @@ final class FollowedLeader {
         return epoch;
     }
 
-    /** The one that it numbers in: our disk may still be on the way there. */
+    /** Returns the epoch of the leader's new proposals. This server may still be writing that epoch to disk. */
     long begunEpoch() {
-        return ahead != null && ahead.isSaid() ? ahead.epoch() : epoch;
+        return rollover != null && rollover.isSaid() ? rollover.epoch() : epoch;
     }
 
     ClientSide clients() {
@@ -128,7 +128,10 @@ final class FollowedLeader {
         clients = newClients;
     }
 
-    /** Null if this peer stays. A leader that can do without it cannot be slowed down, so it leaves one that its disk does not keep up with. */
+    /**
+     * Returns the next role, or null if this server keeps its role. If the quorum does not need this server, this server cannot slow the
+     * leader down. So it disconnects when its disk falls too far behind.
+     */
     Looking onTick(long nowMs, EnsembleEffects effects) {
         if (history.lag().isTooLong()) {
             String why = history.lag().toString();
@@ -165,52 +168,53 @@ final class FollowedLeader {
         }
     }
 
-    /** What it says to all learners alike. */
+    /** Handles the packets that are the same for followers and observers. */
     void onPacket(QuorumPacket packet, EnsembleEffects effects) {
         switch (packet.type()) {
             case SYNC, REVALIDATE, REQUEST -> clients.onAnswered(packet);
             case CAPACITY -> onCapacity(packet, effects);
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
             case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "for a server in sync");
-            default -> {} // Specification, quorum protocol 7.2: what is not known is passed over.
+            default -> {} // Specification, quorum protocol 7.2: unknown packets are ignored.
         }
     }
 
     private void onNextEpoch(QuorumPacket packet, EnsembleEffects effects) {
-        long said = Zxid.epoch(packet.zxid());
-        boolean isNext = said > epoch && said - epoch <= Learners.EPOCH_LEAP_MAX;
+        long announcedEpoch = Zxid.epoch(packet.zxid());
+        boolean isNext = announcedEpoch > epoch && announcedEpoch - epoch <= Learners.EPOCH_LEAP_MAX;
         if (!master.leads() && packet.type() == PacketType.NEW_LEADER && isNext) {
-            epoch = said; // It has begun, with all that we were told so far: there is nothing to promise.
+            // The epoch has already begun and includes all transactions received so far, so no promise is needed.
+            epoch = announcedEpoch;
             history.persistEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, effects);
-        } else if (ahead == null && master.leads() && isOurs() && packet.type() == PacketType.LEADER_INFO) {
-            ahead = new LearnerEpochRollover(history, link, packet, effects);
-        } else if (ahead == null) {
+        } else if (rollover == null && master.leads() && isOurs() && packet.type() == PacketType.LEADER_INFO) {
+            rollover = new LearnerEpochRollover(history, link, packet, effects);
+        } else if (rollover == null) {
             throw ProtocolViolation.unexpected(packet, "for a server in sync");
-        } else if (ahead.isSaid() && later == null) {
-            LearnerEpochRollover.checkOffer(packet, ahead.epoch());
-            later = packet;
+        } else if (rollover.isSaid() && nextLeaderInfo == null) {
+            LearnerEpochRollover.checkOffer(packet, rollover.epoch());
+            nextLeaderInfo = packet;
         } else {
-            ahead.onPacket(packet, effects);
-            tryGoOn(effects);
+            rollover.onPacket(packet, effects);
+            tryFinishRollover(effects);
         }
     }
 
     void onEpochsPersisted(EnsembleEffects effects) {
-        if (ahead != null) {
-            ahead.onEpochsPersisted(effects);
-            tryGoOn(effects);
+        if (rollover != null) {
+            rollover.onEpochsPersisted(effects);
+            tryFinishRollover(effects);
         }
     }
 
-    private void tryGoOn(EnsembleEffects effects) {
-        if (ahead.hasBegun()) {
-            epoch = ahead.epoch();
-            ahead = later == null ? null : new LearnerEpochRollover(history, link, later, effects);
-            later = null;
+    private void tryFinishRollover(EnsembleEffects effects) {
+        if (rollover.hasBegun()) {
+            epoch = rollover.epoch();
+            rollover = nextLeaderInfo == null ? null : new LearnerEpochRollover(history, link, nextLeaderInfo, effects);
+            nextLeaderInfo = null;
         }
     }
 
-    /** The members that were proposed last are in force. Null if this peer goes on as it is. */
+    /** Activates the last proposed member list. Returns the next role, or null if this server keeps its role. */
     Looking onActivated(long appointed, boolean asVoter, EnsembleEffects effects) {
         return Activation.carryOut(
                 self.configuration().lastSeen(), appointed, self, asVoter, master.leader(), link, effects);
@@ -220,7 +224,7 @@ final class FollowedLeader {
         return LeaderTransfer.onReceived(packet, self, master, link, effects);
     }
 
-    /** How many of its transactions are not committed here. */
+    /** Returns the number of the leader's transactions that this server has not committed yet. */
     long behind() {
         return Zxid.distance(history.committed(), Math.max(lastZxid, history.end()));
     }

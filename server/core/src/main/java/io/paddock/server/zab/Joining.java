@@ -3,17 +3,17 @@ package io.paddock.server.zab;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
 
-/** A role between the election and service, as {@code FailoverPolicy} sees it. The role itself waits until {@code initLimit}. */
+/** The view that {@code FailoverPolicy} has of a role that is joining a leader. The role itself times out only after {@code initLimit}. */
 public sealed interface Joining permits Discovering, Synchronizing {
-    /** The role is waiting for its own disk or for nothing. */
+    /** The role is not waiting for the leader. It may be waiting for its own disk. */
     long NOT_WAITING = Long.MAX_VALUE;
 
     Master master();
 
-    /** Since when the role has waited for the leader's next packet, or {@link #NOT_WAITING}. */
+    /** Returns the time at which the role began to wait for the leader's next packet, or {@link #NOT_WAITING}. */
     long waitingSinceMs();
 
-    /** Whether a healthy leader could send nothing now. */
+    /** True if even a healthy leader might send no packets at this point. */
     boolean leaderMayBeSilent();
 
     /** Closes the connection to the leader, if there is one. */

@@ -26,20 +26,23 @@ import java.util.function.Predicate;
  *       Other learners see their connection close, and find the successor in an election.
  * </ol>
  *
- * <p>Only speed depends on these rules: the successor establishes its epoch like any elected leader. Until step 3 the attempt can fail, and the leader
- * then continues with the requests that have waited.
+ * <p>Safety does not depend on these rules, because the successor establishes its epoch like any elected leader. The attempt can fail
+ * before step 3, and the leader then continues with the requests that have waited.
  *
  * <p>Owned by the replica thread.
  */
 public final class LeaderTransfer {
 
-    /** In place of a server id: the leader chooses by {@link SuccessorOrder} among the followers that have disk space. */
+    /** Used in place of a server ID to let the leader choose, by {@link SuccessorOrder}, among the followers that have disk space. */
     public static final long ANY = Looking.NOBODY;
 
     /** Writes wait at most this long for a transfer that does not finish. */
     public static final long TIMEOUT_MS = 1_000;
 
-    /** The leader waits this long for the best successor, and then takes the best one that is ready. A second transfer costs less than a longer wait. */
+    /**
+     * The leader waits this long for the best successor, and then chooses the best follower that is ready. A second transfer costs less
+     * than a longer wait.
+     */
     public static final long PREFERENCE_MS = 250;
 
     private final Self self;
@@ -54,7 +57,7 @@ public final class LeaderTransfer {
     private long successor = ANY;
     private String failure;
 
-    /** Ends the reason in the leader's role log. */
+    /** A suffix for the reason that the leader logs with its role change. */
     private String cause = "";
 
     LeaderTransfer(Self self, Learners learners, long requested, long nowMs) {
@@ -65,7 +68,7 @@ public final class LeaderTransfer {
         this.deadlineMs = nowMs + TIMEOUT_MS;
     }
 
-    /** Returns {@link #ANY} until the leader has given up its role. */
+    /** Returns the new leader, or {@link #ANY} until the old leader has given up its role. */
     public long successor() {
         return successor;
     }
@@ -79,7 +82,7 @@ public final class LeaderTransfer {
         cause = ", because the disk of server " + self.sid() + " is almost full";
     }
 
-    /** Returns the transfer that serves a request: this one if it is compatible, or else one that has failed. */
+    /** Returns the transfer for a further request: this transfer if it is compatible with the request, or else a new, failed transfer. */
     LeaderTransfer join(long other) {
         if (other == ANY || other == requested) {
             return this;
@@ -102,7 +105,7 @@ public final class LeaderTransfer {
     /**
      * Returns the leader's next role, or null if the transfer has failed or must wait.
      *
-     * @param idle nothing is outstanding, and no epoch is about to begin
+     * @param idle true if no proposal is outstanding and no epoch is about to begin
      */
     Looking tryFinish(boolean idle, long lastZxid, long nowMs, EnsembleEffects effects) {
         failure = obstacle();
@@ -123,7 +126,7 @@ public final class LeaderTransfer {
         return null;
     }
 
-    /** Call only without an {@link #obstacle}, so that there is a candidate. */
+    /** Call only if there is no {@link #obstacle}, which guarantees that there is a candidate. */
     private List<Learner> acceptableSuccessors(long nowMs) {
         List<Learner> ranked = SuccessorOrder.rank(
                 self.sid(), learners.all().stream().filter(this::isCandidate).toList());
@@ -134,7 +137,8 @@ public final class LeaderTransfer {
         successor = chosen.sid();
         byte[] data = new WireOutput(Long.BYTES).int64(successor).toByteArray();
         QuorumPacket packet = QuorumPacket.of(PacketType.TRANSFER, lastZxid, data);
-        effects.send(chosen.link(), packet); // First, so that its quorum port is open when the others connect.
+        // Notify the successor first, so that its quorum port is open when the others connect.
+        effects.send(chosen.link(), packet);
         for (Learner learner : learners.all()) {
             if (learner.sid() != successor && understands(learner)) {
                 effects.send(learner.link(), packet);

@@ -36,9 +36,9 @@ import java.util.Set;
  * The role of an established leader (specification, quorum protocol 10.1). It passes each event to its parts, and
  * returns the next role.
  *
- * <p>{@link Broadcast} proposes and commits. {@link Learners} brings late learners up to date. {@link StepDownChecks}
- * and {@link EpochRollover} say when the role ends. The leader sends PINGs much more often than the protocol demands,
- * so that Paddock's learners detect its failure early ({@link LeaderSilence}).
+ * <p>{@link Broadcast} proposes and commits. {@link Learners} brings late learners up to date. {@link StepDownChecks} and
+ * {@link EpochRollover} decide when the role ends. The leader sends PINGs much more often than the protocol requires, so that Paddock's
+ * learners detect its failure early ({@link LeaderSilence}).
  *
  * <p>Owned by the replica thread.
  */
@@ -62,8 +62,8 @@ public final class Leading implements EnsembleRole {
     private LeaderTransfer transfer;
 
     /**
-     * Once writes no longer wait for disk space, no transfer because of a full disk starts before this time. So a transfer that keeps failing
-     * delays few writes.
+     * The earliest time for the next transfer that a full disk triggers, unless writes are waiting for disk space anyway. So a transfer
+     * that keeps failing delays few writes.
      */
     private long nextDiskTransferMs;
 
@@ -95,7 +95,7 @@ public final class Leading implements EnsembleRole {
         this.nextDiskTransferMs = nowMs;
     }
 
-    /** Returns the role of a standalone server. It continues in the epoch of its history, because ZooKeeper's files of such a server do. */
+    /** Returns the role of a standalone server. It continues in the epoch of its history, as a standalone ZooKeeper server does. */
     public static Leading alone(Self self, long nowMs) {
         long end = Math.max(self.history().end(), Zxid.of(self.history().firstEpoch(), 0));
         return new Leading(self, Zxid.epoch(end), end, new Learners(self), nowMs);
@@ -109,7 +109,7 @@ public final class Leading implements EnsembleRole {
 
     // Requests
 
-    /** Whether another transaction may be proposed. None may at the end of an epoch, during a leadership transfer, or while the log is full. */
+    /** True if another transaction may be proposed. False at the end of an epoch, during a leadership transfer, and while the log is full. */
     public boolean accepts() {
         return awaitingSpace == null && isOpen();
     }
@@ -119,10 +119,12 @@ public final class Leading implements EnsembleRole {
     }
 
     /**
-     * Whether more should be proposed before something is committed. Every outstanding proposal may wait in each link, and a link that holds too
-     * much is closed (hazard H47). So without this limit a burst of large writes would cost the leader all its followers. Proposals must also not
-     * run too far ahead of the leader's disk, of a quorum's free space or of a voter that catches up, and they wait while a quorum with more disk
-     * space may form.
+     * True if the leader should propose more without waiting for a commit. Every outstanding proposal may be queued on each connection, and
+     * a connection with too much queued data is closed (hazard H47). Without this limit, a burst of large writes would disconnect all
+     * followers.
+     *
+     * <p>Proposals must also not run too far ahead of the leader's disk, a quorum's free space, or a voter that is catching up. They also
+     * wait while a quorum with more disk space may still form.
      */
     public boolean hasRoom() {
         return !history.hasTooMuchOutstanding()
@@ -153,7 +155,10 @@ public final class Leading implements EnsembleRole {
         }
     }
 
-    /** Keeps followers from committing the next proposal before this server does. It is for one that affects later requests only once it is applied. */
+    /**
+     * Keeps followers from committing the next proposal before this server does. Use it for a proposal that affects later requests only
+     * after it is applied, such as a quota change.
+     */
     public void commitsNextFirst() {
         broadcast.ownAcks().withholdUntil(nextZxid());
     }
@@ -166,8 +171,8 @@ public final class Leading implements EnsembleRole {
     /**
      * Starts a sync that waits for everything proposed so far.
      *
-     * @param link where SYNC goes; {@link SyncRounds#HERE} for a client of this server
-     * @param origin of a client of this server; otherwise null
+     * @param link the connection that gets the SYNC response; {@link SyncRounds#HERE} for a client of this server
+     * @param origin the request's origin for a client of this server; otherwise null
      */
     public void onSync(long link, WriteRequest.Origin origin, EnsembleEffects effects) {
         if (link != SyncRounds.HERE) {
@@ -176,12 +181,12 @@ public final class Leading implements EnsembleRole {
         syncs.add(link, origin, broadcast.lastZxid(), broadcast.lastZxid(), effects);
     }
 
-    /** Starts a sync that waits only for what any client may have seen, and for that session's own requests. */
+    /** Starts a sync that waits only for the transactions that any client may have seen, and for the session's own requests. */
     public void onSessionSync(long sessionId, long link, WriteRequest.Origin origin, EnsembleEffects effects) {
         syncs.add(link, origin, syncs.barrierOf(sessionId), broadcast.lastZxid(), effects);
     }
 
-    /** A client was told that its session has ended. Every later sync shows that. */
+    /** Called when a client was told that its session has ended. Every later sync waits until the session's end is committed. */
     public void onSessionRefused(long sessionId) {
         syncs.onRefused(sessionId);
     }
@@ -303,7 +308,7 @@ public final class Leading implements EnsembleRole {
         return next;
     }
 
-    /** Commits what it can, and continues what waited for those commits. */
+    /** Commits the proposals that have a quorum, and continues the work that waited for those commits. */
     private EnsembleRole advance(long nowMs, EnsembleEffects effects) {
         long leader = broadcast.commit(effects);
         if (leader != self.sid()) {
@@ -322,7 +327,7 @@ public final class Leading implements EnsembleRole {
             }
         }
         if (learners.capacity().hasWindows()) {
-            // A learner reports only after this packet, and its disk could fill before the next tick.
+            // A learner reports its capacity only after this packet, and its disk could fill up before the next tick.
             learners.announceCapacity(capacity.get(), effects);
         }
     }
@@ -354,7 +359,7 @@ public final class Leading implements EnsembleRole {
         return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
     }
 
-    /** Returns null, or a resignation after a long wait: another voter may have space even if its disk level is no better. */
+    /** Returns null, or a resignation after a long wait, because another voter may have space even if its disk level is no better. */
     private Resignation retryProposal(long nowMs, EnsembleEffects effects) {
         onProposed(awaitingSpace, nowMs, effects);
         boolean resigns = awaitingSpace != null
@@ -390,7 +395,7 @@ public final class Leading implements EnsembleRole {
         learners.announceCapacity(capacity.get(), effects);
     }
 
-    /** No event says that the oracle has changed its answer. So each tick retries what waits for a follower that is gone. */
+    /** No event signals that the oracle's decision has changed. So each tick retries the syncs and commits that wait for a lost follower. */
     private EnsembleRole tryAlone(long nowMs, EnsembleEffects effects) {
         syncs.onPong(effects);
         return broadcast.isIdle() ? this : advance(nowMs, effects);
@@ -398,7 +403,7 @@ public final class Leading implements EnsembleRole {
 
     // The end of the role
 
-    /** Starts a transfer to that server or to {@link LeaderTransfer#ANY}. The result may have failed already. */
+    /** Starts a transfer to the given server or to {@link LeaderTransfer#ANY}. The returned transfer may already have failed. */
     public LeaderTransfer transferTo(long successor, long nowMs, EnsembleEffects effects) {
         if (transfer != null) {
             return transfer.join(successor);
@@ -408,7 +413,10 @@ public final class Leading implements EnsembleRole {
         return attempt;
     }
 
-    /** Whether the followers that go straight to a successor are a quorum without this server. Others would need it to confirm the new leader. */
+    /**
+     * True if the followers that support leadership transfer are a quorum without this server. Other followers would need this server to
+     * confirm the new leader.
+     */
     public boolean canLeaveAfterTransfer() {
         return self.quorums().isQuorum(sid -> learners.follows(sid, LeaderTransfer::understands));
     }
@@ -467,7 +475,7 @@ public final class Leading implements EnsembleRole {
         return ages;
     }
 
-    /** Returns for how long this leader has not heard a quorum that serves clients; {@link Long#MAX_VALUE} if none is connected. */
+    /** Returns the time in ms since this leader last heard from a quorum that serves clients; {@link Long#MAX_VALUE} if none is connected. */
     public long quorumSilentMs(long nowMs) {
         long heardMs = learners.quorumHeardAtMs(nowMs);
         return heardMs == SessionReports.NEVER ? Long.MAX_VALUE : nowMs - heardMs;
@@ -517,7 +525,7 @@ public final class Leading implements EnsembleRole {
         return true;
     }
 
-    /** Proposals that are not committed yet. */
+    /** Returns the number of proposals that are not committed yet. */
     public int outstanding() {
         return history.outstandingCount();
     }

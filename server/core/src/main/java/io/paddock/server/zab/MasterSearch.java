@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class MasterSearch {
 
-    /** After an election followers have to catch up before they take anybody. */
+    /** An observer tries only followers for this many ticks, because followers must catch up after an election before they accept observers. */
     private static final int FOLLOWERS_ONLY_TICKS = 2;
 
     /** Long enough for the other followers to synchronize. If they are down, the former leader may be the only master. */
@@ -21,8 +21,8 @@ public final class MasterSearch {
 
     private final Self self;
 
-    /** Goes on from search to search: a master that was lost is tried last. */
-    private long turn;
+    /** The round-robin position. It carries over to the next search, so that a lost master is tried last. */
+    private long position;
 
     private int attempts;
     private long beganMs;
@@ -34,7 +34,7 @@ public final class MasterSearch {
 
     public MasterSearch(Self self) {
         this.self = self;
-        this.turn = self.sid();
+        this.position = self.sid();
     }
 
     public Master next(long leader, long nowMs) {
@@ -44,24 +44,25 @@ public final class MasterSearch {
             leaderChangedMs = nowMs;
         }
         List<Long> followers = withoutFormerLeader(candidates(leader), nowMs);
-        boolean inVain = attempts >= followers.size()
+        boolean followersFailed = attempts >= followers.size()
                 && nowMs - beganMs > FOLLOWERS_ONLY_TICKS * self.options().tickMs();
-        if (followers.isEmpty() || inVain) {
+        if (followers.isEmpty() || followersFailed) {
             attempts = 0;
             return Master.leading(leader);
         }
         if (attempts++ == 0) {
             beganMs = nowMs;
             if (self.history().outstandingCount() > 0) {
-                // It has voted until now, and what was proposed meanwhile may need it: see Agreement.
+                // This server was a voter until now, and outstanding proposals may still need its acknowledgement: see
+                // ProposalQuorums.
                 return Master.leading(leader);
             }
         }
         if (followers.contains(preferred)) {
-            turn = followers.indexOf(preferred);
+            position = followers.indexOf(preferred);
         }
         preferred = Looking.NOBODY;
-        return new Master(followers.get(Math.floorMod(turn++, followers.size())), leader);
+        return new Master(followers.get(Math.floorMod(position++, followers.size())), leader);
     }
 
     /** A leader that was just replaced is probably down or stopping. Connecting to it can take longer than clients are held. */
@@ -71,12 +72,12 @@ public final class MasterSearch {
         return avoid ? followers.stream().filter(sid -> sid != formerLeader).toList() : followers;
     }
 
-    /** The last attempt has not failed. */
+    /** Starts a new search. Called when the last role ended without a failure. */
     public void beginAnew() {
         attempts = 0;
     }
 
-    /** That server is tried next. Returns false if this peer cannot observe there. */
+    /** Makes the given server the next one to try. Returns false if it cannot be this server's observer master. */
     public boolean tryPrefer(long sid, long leader) {
         boolean possible = candidates(leader).contains(sid);
         if (possible) {

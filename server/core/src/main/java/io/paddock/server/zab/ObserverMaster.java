@@ -24,8 +24,8 @@ import java.util.List;
  *       their positions between those transactions.
  *   <li>It may lag behind an observer that comes from another master. That observer waits until this follower has
  *       caught up, so no observer is rolled back.
- *   <li>It disconnects its observers when it loses its leader. They would otherwise serve a tree that gets no more
- *       updates. While it is only cut off, it disconnects those that would serve sessions beyond their expiry.
+ *   <li>It disconnects its observers when it loses its leader. They would otherwise serve a tree that gets no more updates. If it is cut
+ *       off but still connected, it disconnects only the observers that would serve sessions beyond their expiry.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -53,14 +53,17 @@ public final class ObserverMaster {
         return observers.followership(history.committed());
     }
 
-    /** Sends the leader's answer to the observer that has asked, if it is still there. */
+    /** Sends the leader's response to the observer that sent the request, if that observer is still connected. */
     public void answer(long link, QuorumPacket answer, EnsembleEffects effects) {
         if (observers.of(link) != null) {
             effects.send(link, answer);
         }
     }
 
-    /** Gives a REQUEST back, undone. Returns false for an observer of another make: it would wait for its transaction for ever. */
+    /**
+     * Sends a refused REQUEST back to the observer. Returns false for a ZooKeeper observer, which would wait forever for the request's
+     * transaction.
+     */
     public boolean tryGiveBack(long link, QuorumPacket request, EnsembleEffects effects) {
         boolean understands = observers.of(link).isOurs();
         if (understands) {
@@ -69,7 +72,7 @@ public final class ObserverMaster {
         return understands;
     }
 
-    /** This peer follows no longer. */
+    /** Disconnects all observers, because this server is no longer a follower. */
     public void close(EnsembleEffects effects) {
         observers.dropAll("this server lost its leader", effects);
     }
@@ -107,7 +110,7 @@ public final class ObserverMaster {
             throw new ProtocolViolation("a follower connected to the observerMasterPort");
         }
         observers.identify(observer, packet, effects);
-        // The digests that it passes on are as good as the leader that made them.
+        // Pass on the leader's info, because the digests that this follower forwards were computed by the leader.
         observers.ask(observer, epoch, leader.info(), effects);
     }
 
@@ -124,7 +127,7 @@ public final class ObserverMaster {
                     throw ProtocolViolation.unexpected(packet, "for an observer, which acknowledges no transaction");
                 }
             }
-            default -> {} // Specification, quorum protocol 17: what is not known is passed over.
+            default -> {} // Specification, quorum protocol 17: unknown packets are ignored.
         }
     }
 
@@ -136,7 +139,7 @@ public final class ObserverMaster {
         observers.tryServe(observer, nowMs, effects);
     }
 
-    /** @param commit of the leader, for that transaction */
+    /** @param commit the leader's commit packet for the proposal */
     void onCommitted(Proposal proposal, QuorumPacket commit, EnsembleEffects effects) {
         if (observers.all().isEmpty()) {
             return;
@@ -147,7 +150,10 @@ public final class ObserverMaster {
         observers.tell(proposal.zxid(), commit, inform, effects);
     }
 
-    /** The leader has gone on in that epoch ({@code NextEpoch}). Observers of ours that serve are told so; all others come anew. */
+    /**
+     * Called when the leader has rolled over to the given epoch ({@code NextEpoch}). Paddock observers that are serving are notified. All
+     * other observers are disconnected, and must synchronize again.
+     */
     void onNextEpoch(long next, EnsembleEffects effects) {
         epoch = next;
         for (Learner observer : List.copyOf(observers.all())) {
