@@ -92,7 +92,7 @@ public final class ActivityTimes {
         return slot;
     }
 
-    /** Each capacity has its own order. Otherwise copying a large map into a growing one would take quadratic time. */
+    /** Each table size uses a different hash order. Otherwise copying a large map into a growing one would take quadratic time. */
     private int firstSlotOf(long sessionId) {
         long mixed = (sessionId + ids.length * GOLDEN_RATIO) * GOLDEN_RATIO;
         return (int) (((mixed ^ (mixed >>> 32)) * GOLDEN_RATIO) >>> 32) & (ids.length - 1);

@@ -11,14 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Session ages on the wire, as one or more SESSION_AGES packets. A packet's zxid is the leader's session clock. Its data is kind int32, and then any
- * number of sessionId int64 and ageMs int32. All packets but the last have the kind {@value #CONTINUED}.
+ * Session ages on the wire, as one or more SESSION_AGES packets. A packet's zxid field carries the leader's session clock. Its data is the
+ * kind (int32), followed by any number of pairs of sessionId (int64) and ageMs (int32). All packets but the last have the kind
+ * {@value #CONTINUED}.
  */
 public record AgeMessage(Kind kind, long clockMs, ActivityTimes times) {
 
     /** What the receiver does with the entries. */
     public enum Kind {
-        /** The follower changes these ages, and keeps the others. */
+        /** The follower updates these ages, and keeps the others. */
         CHANGES(1),
         /** The follower responds with all its ages. */
         REQUEST(2),

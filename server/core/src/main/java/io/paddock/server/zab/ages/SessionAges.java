@@ -6,8 +6,9 @@ import io.paddock.common.OpCode;
 import io.paddock.server.txn.TxnHeader;
 
 /**
- * What one voter knows about the silence of each session. The ages outlast the voter's roles, but not its process. They grow only when a leader's
- * session clock advances, and all times are those of that clock. An unknown age counts as 0, so forgetting an age is always safe.
+ * One voter's record of each session's age, which is the time since the session's last activity. The ages survive a role change, but not a
+ * restart. They grow only when a leader's session clock advances, and all times are on that clock. An unknown age counts as 0, so
+ * forgetting an age is always safe.
  *
  * <p>Owned by the replica thread.
  */
@@ -21,13 +22,13 @@ public final class SessionAges {
     private long clockMs;
     private long membersVersion = NO_MEMBERS;
 
-    /** Changes to another leader's clock, which shows that time. All ages stay the same. */
+    /** Switches to another leader's clock, whose current time is {@code newClockMs}. All ages stay the same. */
     public void changeClock(long newClockMs) {
         offsetMs += newClockMs - clockMs;
         clockMs = newClockMs;
     }
 
-    /** Advances the clock, and takes the message's entries. Takes ownership of a message that has all sessions. */
+    /** Advances the clock, and applies the message's entries. Takes ownership of the entries if the message has all sessions. */
     public void apply(AgeMessage message) {
         clockMs = message.clockMs();
         if (message.kind() == AgeMessage.Kind.ALL) {
@@ -57,7 +58,7 @@ public final class SessionAges {
         times = new ActivityTimes();
     }
 
-    /** These ages include all activity that was confirmed before that version of the members was proposed. */
+    /** Records that these ages include all activity that was confirmed before the given version of the member list was proposed. */
     public void markCompleteFor(long version) {
         membersVersion = version;
     }
@@ -72,7 +73,7 @@ public final class SessionAges {
         return storedMs == UNKNOWN ? UNKNOWN : storedMs + offsetMs;
     }
 
-    /** Returns a copy of the entries from that time on. */
+    /** Returns a copy of the entries whose last activity is at or after {@code sinceMs}. */
     public ActivityTimes activeSince(long sinceMs) {
         ActivityTimes copy = new ActivityTimes();
         times.forEach((sessionId, storedMs) -> {
