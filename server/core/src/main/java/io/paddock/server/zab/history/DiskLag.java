@@ -11,10 +11,10 @@ import java.util.ArrayDeque;
  */
 public final class DiskLag {
 
-    /** Transactions are counted in runs of about this part of the room, and a run counts until all of it is written. */
+    /** Transactions are counted in runs of about 1/RUNS of the memory budget. A run counts until all of it is on disk. */
     private static final int RUNS = 64;
 
-    /** But no longer ones: a leader's writes may wait for a whole run. */
+    /** The maximum size of a run, because a leader's writes may have to wait for a whole run. */
     private static final long RUN_BYTES_MAX = 128 << 10;
 
     private record Run(long lastZxid, long bytes) {}
@@ -23,7 +23,7 @@ public final class DiskLag {
     private long roomBytes = Long.MAX_VALUE;
     private long bytes;
 
-    /** Of those behind the last run. */
+    /** The size of the transactions after the last complete run. */
     private long openBytes;
 
     private long lastZxid;
@@ -37,7 +37,7 @@ public final class DiskLag {
         return roomBytes;
     }
 
-    /** That one is committed, and not on disk. */
+    /** Adds a transaction that is committed but not yet on disk. */
     void add(Proposal proposal) {
         long kept = TxnFootprint.encoded(proposal.bytes());
         addedBytes += kept;
@@ -60,17 +60,17 @@ public final class DiskLag {
         }
     }
 
-    /** Of all that it ever was behind. */
+    /** Returns the total size of the tracked transactions that have reached the disk so far. */
     public long writtenBytes() {
         return addedBytes - bytes;
     }
 
-    /** A leader needs the other half for its links, and loses nothing by waiting. */
+    /** True if the lag exceeds half of the memory budget. A leader needs the other half for its connections, and can safely delay new writes. */
     public boolean holdsWritesBack() {
         return bytes > roomBytes / 2;
     }
 
-    /** Not by one transaction, however long. */
+    /** True if the lag exceeds the memory budget. A single transaction never causes this, however large it is. */
     public boolean isTooLong() {
         return bytes > roomBytes && runs.size() > 1;
     }

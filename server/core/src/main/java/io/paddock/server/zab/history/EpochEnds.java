@@ -16,12 +16,12 @@ import java.util.List;
  */
 final class EpochEnds {
 
-    /** Who is further behind is sent a snapshot. */
+    /** A learner that is more epochs behind than this gets a snapshot. */
     private static final int EPOCHS_MAX = 64;
 
     private final ArrayDeque<Long> ends = new ArrayDeque<>();
 
-    /** The history goes on from the one zxid to the other. */
+    /** Called when the history is extended from {@code last} to {@code zxid}. */
     void onNext(long last, long zxid) {
         if (Zxid.epoch(zxid) != Zxid.epoch(last)) {
             ends.add(last);
@@ -31,7 +31,7 @@ final class EpochEnds {
         }
     }
 
-    /** Returns the last end before that zxid, or -1. */
+    /** Returns the last epoch end before the given zxid, or -1. */
     long lastBefore(long zxid) {
         return ends.stream().filter(end -> end < zxid).max(Long::compare).orElse(-1L);
     }
@@ -40,13 +40,14 @@ final class EpochEnds {
         ends.clear();
     }
 
-    /** The history ends with that zxid from now on. */
+    /** Called when the history has been truncated to the given zxid. */
     void truncate(long zxid) {
         ends.removeIf(end -> end >= zxid);
     }
 
     /**
-     * The transactions behind the claim, up to a later zxid of this history. None unless the claim is known to be a prefix of it.
+     * Returns the transactions after a learner's last zxid ({@code claim}), up to the later zxid {@code upTo} of this history. The result
+     * is empty unless the learner's history is known to be a prefix of this history.
      */
     List<MissingTxnRange.Span> between(long claim, long upTo) {
         List<Long> lasts = new ArrayList<>(ends);

@@ -6,7 +6,7 @@ package io.paddock.server.zab.history;
  */
 public final class EpochMargin {
 
-    /** An epoch has 31 bits, and later elections need some of them. */
+    /** An epoch has 31 bits. This limit leaves some epochs for later elections. */
     public static final long EPOCH_MAX = Integer.MAX_VALUE - (1L << 24);
 
     /** Far more elections than a server misses while it is a member. */
@@ -16,14 +16,18 @@ public final class EpochMargin {
 
     private EpochMargin() {}
 
-    /** Returns an epoch above any that a history can have reached, if it had that epoch so long ago. */
+    /**
+     * Returns an epoch that is higher than any epoch that a history can have reached. The history was at {@code epoch} at a time
+     * {@code ageMs} in the past.
+     */
     public static long above(long epoch, long ageMs) {
         return epoch + ELECTIONS + forAge(ageMs);
     }
 
     /**
-     * Returns about 120 for a minute, 4,600 for a day and 89,000 for a year. A later recovery from the same data thus passes an earlier one that has
-     * left no trace. The growth slows, so that neither old data nor a wrong clock uses up the epochs.
+     * Returns the margin in epochs for data of the given age: about 120 for a minute, 4,600 for a day and 89,000 for a year. A later
+     * recovery from the same data thus gets a higher epoch than an earlier one that has left no trace. The margin grows sublinearly, so
+     * that neither old data nor a wrong clock exhausts the epochs.
      */
     public static long forAge(long ageMs) {
         return (long) Math.sqrt((double) Math.max(0, Math.min(ageMs, AGE_MS_MAX))) / 2;

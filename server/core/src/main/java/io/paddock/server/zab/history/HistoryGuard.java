@@ -6,10 +6,10 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.function.LongPredicate;
 
 /**
- * All that the roles and the phases see of disaster recovery, after which two histories of one ensemble may exist.
+ * The interface through which the roles and the phases use disaster recovery. After a recovery, two histories of one ensemble may exist.
  *
- * <p>The defaults do nothing. They are also the behaviour in an ensemble that was never recovered, so a reader of ordinary leader changes can skip
- * every call. An objection is a reason for the log, or null if there is none.
+ * <p>The default methods do nothing. An ensemble that was never recovered behaves the same way, so every call can be ignored when studying
+ * ordinary leader changes. Each {@code objectionTo} method returns a reason to log, or null if there is no objection.
  *
  * <p>Used by the replica thread.
  */
@@ -66,7 +66,7 @@ public interface HistoryGuard {
         return true;
     }
 
-    /** This server is about to begin an epoch as its leader. */
+    /** Called when this server is about to begin an epoch as the leader. */
     default void onLeading(EnsembleEffects effects) {}
 
     /** Returns the data of NEWLEADER, which starts with that member list. */
@@ -74,9 +74,9 @@ public interface HistoryGuard {
         return members;
     }
 
-    /** Takes the data of NEWLEADER, which may be null. */
+    /** Handles the data of NEWLEADER, which may be null. */
     default void onAnnounced(byte[] data, EnsembleEffects effects) {}
 
-    /** This server has an established leader, or its members have changed under one. */
+    /** Called when this server has an established leader, and when the members change under that leader. */
     default void onServing(EnsembleEffects effects) {}
 }

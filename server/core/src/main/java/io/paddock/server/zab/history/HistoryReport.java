@@ -6,12 +6,12 @@ import io.paddock.server.zab.wire.RecoveryCutoff;
 /**
  * What a server reports to an operator about its data, even without a quorum.
  *
- * @param end has the zxid -1 if the server has no data
+ * @param end the end of the server's history; its zxid is -1 if the server has no data
  * @param highestEpoch the highest epoch that the server knows
  * @param recoveredEpoch the epoch of the newest recovery that the server knows, or 0
  * @param recoveryStamp see {@link RecoveryId}; 0 unless the server has the data of that recovery
  * @param cutoff null unless the server has the data of a recovery that has not served
- * @param progress null without the data of a recovery, and from release 1.2.0 or earlier
+ * @param progress null if the server has no recovered data, or runs release 1.2.0 or earlier
  */
 public record HistoryReport(
         HistoryEnd end,
@@ -29,7 +29,10 @@ public record HistoryReport(
         this(end, highestEpoch, recoveredEpoch, 0);
     }
 
-    /** Returns {@link RecoveryId#NONE} also if the server has only heard of a recovery. */
+    /**
+     * Returns the recovery that the server's data descends from. Returns {@link RecoveryId#NONE} if the server knows of a recovery but
+     * lacks its data.
+     */
     public RecoveryId recovery() {
         return recoveredEpoch > 0 && end.epoch() >= recoveredEpoch
                 ? new RecoveryId(recoveredEpoch, recoveryStamp)

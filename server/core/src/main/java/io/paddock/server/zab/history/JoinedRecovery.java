@@ -1,21 +1,22 @@
 package io.paddock.server.zab.history;
 
 /**
- * The recovery whose data a server waits for. The server has this on disk before it has that recovery's member list, because its old data could
- * otherwise form a second quorum under the new list (hazard H52).
+ * The recovery whose data a server is waiting for. The server persists this record before it adopts that recovery's member list, because
+ * its old data could otherwise form a second quorum under the new list (hazard H52).
  *
- * @param isFinal an operator has chosen a recovery that had served. Until a recovery serves, the operator may repeat it under a new ID
+ * @param isFinal true if an operator has chosen a recovery that had already served. Until a recovery serves, the operator may repeat it
+ *     under a new ID.
  */
 public record JoinedRecovery(RecoveryId recovery, boolean isFinal) {
 
     public static final JoinedRecovery NONE = new JoinedRecovery(RecoveryId.NONE, false);
 
-    /** A server writes a recovery's epoch only after its data. */
+    /** True if the server still waits for the data. A server writes a recovery's epoch only after it has written the data. */
     public boolean isPendingAt(long acceptedEpoch) {
         return acceptedEpoch < recovery.epoch();
     }
 
-    /** Whether the server must not take that recovery's data, although its epoch is high enough. */
+    /** True if the server must not accept the other recovery's data, although that recovery's epoch is high enough. */
     public boolean excludes(RecoveryId other) {
         return isFinal && other.epoch() >= recovery.epoch() && !other.isSame(recovery) && !other.follows(recovery);
     }

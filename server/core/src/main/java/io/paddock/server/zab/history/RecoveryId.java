@@ -1,17 +1,18 @@
 package io.paddock.server.zab.history;
 
 /**
- * Tells one run of {@code paddock recover} from another. The epoch cannot: an abandoned attempt may have a higher one than the recovery in use, or the same.
+ * Identifies one run of {@code paddock recover}. The epoch is not enough, because an abandoned attempt may have the same epoch as the
+ * recovery in use, or a higher one.
  *
  * @param epoch 0 for a history that was never recovered
- * @param stamp the fingerprint of the parent, then a random number. The parent is the last recovery that had served the survivor's data. Release 1.1.0
- *     neither writes nor reports a stamp, which is then 0
+ * @param stamp the fingerprint of the parent, followed by a random number. The parent is the last recovery under which the survivor's data
+ *     was served. Release 1.1.0 neither writes nor reports a stamp, so its stamps are 0.
  */
 public record RecoveryId(long epoch, long stamp) {
 
     public static final RecoveryId NONE = new RecoveryId(0, 0);
 
-    /** A stamp is stored as a ctime, and 40 bits are a date in the past. */
+    /** The size of each half of a stamp. A stamp is stored as a ctime, and any 40-bit value is a date in the past. */
     private static final int BITS = 20;
 
     private static final int MASK = (1 << BITS) - 1;
@@ -44,19 +45,23 @@ public record RecoveryId(long epoch, long stamp) {
         return epoch > other.epoch && (!other.exists() || parent() == other.fingerprint());
     }
 
-    /** Whether a server with that current epoch has had a leader since. A copy has the recovery's epoch, and the survivor has the next. */
+    /**
+     * True if a server with the given current epoch has had a leader since this recovery. Before that, the survivor has the epoch after the
+     * recovery's, and a server with a copy of its snapshot has the recovery's own epoch.
+     */
     public boolean hasServed(long currentEpoch) {
         return exists() && currentEpoch > epoch + 1;
     }
 
-    /** Whether the writes from before this recovery are also given up, or kept, by the other. */
+    /** True if the other recovery discards and keeps the same earlier writes as this recovery. */
     public boolean sharesPastWith(RecoveryId other) {
         return parent() == 0 || parent() == other.parent() || parent() == other.fingerprint();
     }
 
     /**
-     * Whether a server with this recovery may take the other's data without an operator. A mere copy loses nothing. The current epoch cannot identify one,
-     * because a crash may leave it behind a leader's snapshot.
+     * True if a server with this recovery may adopt the other recovery's data without an operator. A server that has only a copy of the
+     * recovered snapshot loses nothing. The accepted epoch identifies such a server. The current epoch cannot, because after a crash it may
+     * be older than the snapshot that a leader has sent.
      */
     public boolean yieldsTo(RecoveryId other, long acceptedEpoch) {
         return other.follows(this) || (other.epoch > epoch && acceptedEpoch == epoch && sharesPastWith(other));

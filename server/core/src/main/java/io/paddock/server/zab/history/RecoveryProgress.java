@@ -3,9 +3,9 @@ package io.paddock.server.zab.history;
 import java.util.List;
 
 /**
- * Whether a server still checks changes of the voters after a recovery, for operators.
+ * Shows operators whether a server still checks changes of the voters after a recovery.
  *
- * @param usualVoters the voters whose return ends the recovery; empty if they are unknown, or if it has ended
+ * @param usualVoters the voters that must rejoin for the recovery to end; empty if they are unknown, or if the recovery has ended
  */
 public record RecoveryProgress(boolean hasEnded, List<Long> usualVoters) {
 

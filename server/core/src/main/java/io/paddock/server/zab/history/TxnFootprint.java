@@ -8,31 +8,31 @@ import java.nio.ByteBuffer;
 /** Estimates the heap size of a queued transaction from its payload. */
 public final class TxnFootprint {
 
-    /** What a learner keeps of a transaction besides its payload, about. */
+    /** The approximate heap that a learner uses for a transaction in addition to its payload. */
     public static final int KEPT_BYTES = 320;
 
-    /** Parts, paths and ACLs are decoded to objects, several for each: what a byte of them takes, about. */
+    /** The approximate heap per payload byte of multi parts, paths and ACLs, each of which is decoded into several objects. */
     private static final int DECODED_BYTES = 5;
 
-    /** The open ACL, which is shared, and what may follow it in a transaction. */
+    /** The encoded size of the open ACL and of the fields that may follow it. Decoding these adds nothing, because the open ACL is shared. */
     private static final int OPEN_END_BYTES = 51;
 
-    /** The objects around a payload in a queue. */
+    /** The size of the objects that wrap a payload in a queue. */
     private static final int QUEUED_BYTES = 160;
 
     private TxnFootprint() {}
 
-    /** Of one that is only kept to be written. */
+    /** Returns the heap size of a transaction that is only waiting to be written. */
     public static long encoded(int payloadBytes) {
         return QUEUED_BYTES + HeapRegions.bytesOfArray(payloadBytes);
     }
 
-    /** Of one that is still to be written and to be applied. */
+    /** Returns the heap size of a transaction that must still be both written and applied. */
     public static long outstanding(byte[] payload) {
         return encoded(payload.length) + KEPT_BYTES + decoded(ByteBuffer.wrap(payload)) - payload.length;
     }
 
-    /** Without {@link #KEPT_BYTES}. */
+    /** Returns the heap size of a decoded transaction, excluding {@link #KEPT_BYTES}. */
     public static long decoded(ByteBuffer payload) {
         int type = payload.getInt(TxnHeader.BYTES - Integer.BYTES);
         long bytes = payload.limit();
@@ -43,24 +43,24 @@ public final class TxnFootprint {
         }
         long aclFrom = bytes;
         if (type == OpCode.SET_ACL.code()) {
-            aclFrom = behindBuffer(payload, TxnHeader.BYTES);
+            aclFrom = endOfBuffer(payload, TxnHeader.BYTES);
         } else if (isCreate(type)) {
-            aclFrom = behindBuffer(payload, behindBuffer(payload, TxnHeader.BYTES));
+            aclFrom = endOfBuffer(payload, endOfBuffer(payload, TxnHeader.BYTES));
         }
         return bytes + (DECODED_BYTES - 1) * Math.max(0, bytes - aclFrom - OPEN_END_BYTES);
     }
 
-    /** Of a multi. Its parts refer to their data in the payload. */
+    /** Returns the total size of the znode data in a multi. The decoded parts refer to that data in the payload, and do not copy it. */
     private static long dataOfParts(ByteBuffer payload) {
         long dataBytes = 0;
         long part = TxnHeader.BYTES + Integer.BYTES;
         int count = part > payload.limit() ? 0 : payload.getInt(TxnHeader.BYTES);
         for (int i = 0; i < count && part + Integer.BYTES <= payload.limit(); i++) {
             int type = payload.getInt((int) part);
-            long end = Math.min(payload.limit(), behindBuffer(payload, part + Integer.BYTES));
+            long end = Math.min(payload.limit(), endOfBuffer(payload, part + Integer.BYTES));
             if (type == OpCode.SET_DATA.code() || isCreate(type)) {
-                long data = behindBuffer(payload, part + 2 * Integer.BYTES);
-                dataBytes += Math.max(0, Math.min(end, behindBuffer(payload, data)) - data - Integer.BYTES);
+                long data = endOfBuffer(payload, part + 2 * Integer.BYTES);
+                dataBytes += Math.max(0, Math.min(end, endOfBuffer(payload, data)) - data - Integer.BYTES);
             }
             part = end;
         }
@@ -74,8 +74,8 @@ public final class TxnFootprint {
                 || type == OpCode.CREATE_TTL.code();
     }
 
-    /** Where the path, data or part ends whose length stands there. */
-    private static long behindBuffer(ByteBuffer payload, long at) {
+    /** Returns the end offset of the path, data or part whose length field starts at {@code at}. */
+    private static long endOfBuffer(ByteBuffer payload, long at) {
         return at + Integer.BYTES > payload.limit() ? at : at + Integer.BYTES + Math.max(0, payload.getInt((int) at));
     }
 }
