@@ -10,8 +10,8 @@ import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * ZAB's broadcast on the leader (specification, quorum protocol 10.1). It numbers and proposes transactions, counts acknowledgements, and commits
- * in order what a quorum has on disk.
+ * ZAB's broadcast on the leader (specification, quorum protocol 10.1). It assigns zxids, proposes transactions, counts acknowledgements,
+ * and commits each transaction in order once a quorum has it on disk.
  *
  * <p>Owned by the replica thread.
  */
@@ -87,7 +87,7 @@ public final class Broadcast {
         return learner.follower() && learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0;
     }
 
-    /** Returns whether the acknowledgement may allow a commit. One that arrives after others have formed the quorum does not. */
+    /** Returns true if the acknowledgement may allow a commit. Returns false if other acknowledgements have already formed the quorum. */
     public boolean onAck(Learner learner, long zxid, long nowMs) {
         learner.acked(zxid, nowMs);
         Proposal oldest = history.oldestOutstanding();
@@ -95,7 +95,7 @@ public final class Broadcast {
     }
 
     /**
-     * Commits what a quorum has on disk.
+     * Commits the proposals that a quorum has on disk.
      *
      * @return the server that leads from now on. If a membership change names another server, nothing after that change is committed.
      */
@@ -124,7 +124,7 @@ public final class Broadcast {
         learners.tell(proposal.zxid(), commit, inform, effects);
     }
 
-    /** Puts the proposed members into force, and returns their leader. */
+    /** Activates the proposed member list, and returns its leader. */
     private long activate(Proposal change, EnsembleEffects effects) {
         long leader = agreement.leaderOfProposed(this::mark);
         QuorumPacket commit = ActivationPacket.forFollowers(change, leader);
@@ -134,7 +134,7 @@ public final class Broadcast {
         return leader;
     }
 
-    /** Returns the server that should lead. That is another one if this server has completed a change that removed its vote. */
+    /** Returns the server that should lead. This is another server if this server has completed a change that removed its own vote. */
     public long leaderOfCurrentMembers() {
         return self.quorums().isVoter(self.sid()) ? self.sid() : agreement.leaderOfCurrent(this::mark);
     }
@@ -159,7 +159,7 @@ public final class Broadcast {
         return learner == null ? 0 : learner.mark();
     }
 
-    /** As {@link #mark}, but also for an observer, which may have been a voter before a membership change. */
+    /** Like {@link #mark}, but also covers an observer, which may have been a voter before a membership change. */
     private long markOfAny(long sid) {
         Learner learner = learners.anybody(sid);
         return sid == self.sid() || learner == null ? mark(sid) : learner.mark();

@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Slows writes down for a voter that cannot catch up with them. A synchronization needs heap for everything that is written meanwhile, on the leader
- * and on the learner, and fails when that runs out. Beside a full tree, a steady writer could make every attempt fail.
+ * Throttles writes for a voter that cannot catch up with them. A synchronization needs heap for everything that is written meanwhile, on
+ * the leader and on the learner, and fails when that heap runs out. If the tree is at its size limit, a steady writer could make every
+ * attempt fail.
  *
  * <p>The first attempt is not throttled. After an attempt that failed under heavy writes, the next one allows a quarter of that write rate. An attempt
  * that fails under light writes had another cause, and ends the throttling. The rate has a minimum, so a broken voter cannot stop the ensemble.

@@ -5,8 +5,9 @@ import io.paddock.server.space.DiskLevel;
 import io.paddock.server.zab.peer.ClientSide;
 
 /**
- * The capacity that a leader enforces and announces (decision 0033). It follows the {@link EnsembleCapacity}, except that a worse disk level takes
- * effect late if a leadership transfer or a voter that joins could avoid it. Requests wait meanwhile, so the full disk gets no more of them.
+ * The capacity that a leader enforces and announces (decision 0033). It follows the {@link EnsembleCapacity}, except that a worse disk
+ * level is delayed if a leadership transfer or a joining voter could avoid it. Requests wait during the delay, so nothing more is written
+ * to the full disk.
  *
  * <p>Owned by the replica thread.
  */
@@ -38,7 +39,7 @@ public final class EnforcedCapacity {
     public void update(long nowMs, ClientSide clients) {
         Capacity present = ensemble.decide();
         DiskLevel attainable = ensemble.attainableLevel();
-        // A level that is enforced already starts no wait, so a voter that stays away delays requests only once.
+        // A level that is already enforced starts no wait, so an absent voter delays requests only once.
         DiskLevel accepted = attainable.isWorseThan(capacity.disk()) ? attainable : capacity.disk();
         long sinceMs = isWaiting() ? waitingSinceMs : nowMs;
         boolean waits = present.disk().isWorseThan(accepted) && nowMs - sinceMs < waitMs(clients);
@@ -47,8 +48,8 @@ public final class EnforcedCapacity {
     }
 
     /**
-     * A client may have been idle for a third of its session timeout when it sends a write, and gives up its connection after two thirds. The write
-     * itself needs some of the third between.
+     * A client may have been idle for a third of its session timeout when it sends a write, and drops its connection after two thirds. That
+     * leaves one third for both the wait and the write itself.
      */
     private static long waitMs(ClientSide clients) {
         return Math.min(WAIT_MS_MAX, clients.shortestSessionTimeoutMs() / 4);

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 
 /**
- * Derives what the ensemble can store from the reports of its voters (decision 0033).
+ * Derives the ensemble's storage capacity from the reports of its voters (decision 0033).
  *
  * <ul>
  *   <li>Every voter must hold the whole tree, so the smallest tree limit counts. A report stays valid while its server is disconnected.
- *   <li>Only a quorum must write, so the best disk level counts that the leader and a connected quorum reach.
+ *   <li>Only a quorum must write, so the ensemble has the best disk level that both the leader and a connected quorum reach.
  * </ul>
  *
  * <p>A server that reports nothing, such as ZooKeeper, counts as unlimited. Owned by the replica thread.
@@ -33,9 +33,10 @@ public final class EnsembleCapacity {
     }
 
     /**
-     * Keeps the reports of other connected servers too, because a reconfiguration can give them a vote without a new connection.
+     * Records a server's report. The reports of connected non-voters are kept too, because a reconfiguration can give them a vote without a
+     * new connection.
      *
-     * @param report null if the server sends none, which replaces what it reported before a downgrade
+     * @param report null if the server sends no reports; this replaces any report that it sent before a downgrade
      */
     public void onReport(long sid, Capacity report) {
         reports.keySet().removeIf(other -> !self.quorums().isVoter(other) && learners.anybody(other) == null);
@@ -48,10 +49,10 @@ public final class EnsembleCapacity {
     }
 
     /**
-     * Whether another proposal could overrun the disks of every quorum. A follower's report is only as recent as its acknowledgements.
-     * If a needed follower ran out of space, no leader would remain to commit the deletes that let it rejoin.
+     * True if another proposal could overrun the disks of every quorum. A follower's report is only as recent as its acknowledgements. If a
+     * required follower ran out of space, no leader would remain to commit the deletes that let it rejoin.
      *
-     * @param enforced the level by which the leader accepts requests; it may be older than the reports
+     * @param enforced the level that the leader currently applies to requests; it may be older than the reports
      */
     public boolean awaitsFollowers(DiskLevel enforced) {
         if (!hasWindows) {
@@ -78,7 +79,7 @@ public final class EnsembleCapacity {
         return new Capacity(treeBytes, ofQuorum != null && ofQuorum.isWorseThan(own.disk()) ? ofQuorum : own.disk());
     }
 
-    /** Whether the ensemble would refuse writes under that leader, which it would accept under another. */
+    /** True if the ensemble would refuse writes with the given server as its leader, but would accept them with another leader. */
     public boolean wouldRestrictAsLeader(long sid) {
         DiskLevel level = levelOf(sid);
         DiskLevel ofQuorum = level == DiskLevel.NORMAL ? null : connectedLevel();

@@ -6,8 +6,8 @@ import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * A leader's epoch, and what happens when its zxids run out (hazard H20). The leader moves its learners to the {@link NextEpoch} if all of them
- * support that. Otherwise it steps down, and an election starts the next epoch.
+ * Holds a leader's epoch, and handles the zxid rollover at its end (hazard H20). The leader moves its learners to the {@link NextEpoch} if
+ * all of them support that. Otherwise it steps down, and an election starts the next epoch.
  *
  * <p>Owned by the replica thread.
  */

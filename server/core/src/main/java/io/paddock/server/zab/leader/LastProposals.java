@@ -9,24 +9,24 @@ package io.paddock.server.zab.leader;
  */
 final class LastProposals {
 
-    private static final int PLACE_BITS = 12;
+    private static final int SLOT_BITS = 12;
 
-    /** Spreads ids that follow each other. */
+    /** A hash multiplier that spreads consecutive session IDs over the table. */
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-    private final long[] zxids = new long[1 << PLACE_BITS];
+    private final long[] zxids = new long[1 << SLOT_BITS];
 
-    /** In the order of their numbers. */
+    /** Records a proposal. Call in zxid order. */
     void add(long sessionId, long zxid) {
-        zxids[place(sessionId)] = zxid;
+        zxids[slotOf(sessionId)] = zxid;
     }
 
-    /** Not before its last one; may be 0 if it had none. */
+    /** Returns a zxid that is at least that of the session's last proposal. May return 0 if the session has had no proposal. */
     long of(long sessionId) {
-        return zxids[place(sessionId)];
+        return zxids[slotOf(sessionId)];
     }
 
-    private static int place(long sessionId) {
-        return (int) ((sessionId * GOLDEN_RATIO) >>> (Long.SIZE - PLACE_BITS));
+    private static int slotOf(long sessionId) {
+        return (int) ((sessionId * GOLDEN_RATIO) >>> (Long.SIZE - SLOT_BITS));
     }
 }

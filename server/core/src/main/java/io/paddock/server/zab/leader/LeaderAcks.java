@@ -36,7 +36,7 @@ public final class LeaderAcks {
         this.agreement = agreement;
     }
 
-    /** No follower is to commit that, or what follows it, before this server has. */
+    /** Keeps followers from committing the given zxid, or any later one, before this server has committed that zxid. */
     public void withholdUntil(long zxid) {
         withheld = zxid;
     }
@@ -45,7 +45,7 @@ public final class LeaderAcks {
         return withheld;
     }
 
-    /** When all is committed that can be. */
+    /** Sends the leader's acknowledgements. Call after committing every proposal that has a quorum. */
     public void onLogSynced(EnsembleEffects effects) {
         if (history.committed() < withheld || history.durable() <= history.committed() || agreement.changes()) {
             return;

@@ -13,15 +13,17 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
 /**
- * Inherits the ages of sessions from earlier leaders, and sends them to the followers (decision 0049). No session becomes older than the time
- * since its last confirmed activity:
+ * Inherits the ages of sessions from earlier leaders, and sends them to the followers (decision 0049). A session's age never exceeds the
+ * time since its last confirmed activity, for these reasons:
  *
  * <ol>
- *   <li>A response to a heartbeat confirms all earlier activity. So before each heartbeat, a follower gets all activity that this leader has heard
- *       and the follower has not. Commits confirm activity too ({@link SessionAges#onLogged}).
- *   <li>A voter that gets no ages from its leader has forgotten its own. So each confirmed activity has a quorum with no higher age.
- *   <li>A new leader takes each session's lowest age in a quorum. Until then it counts from its own start, and replaces no follower's ages.
- *   <li>Quorums of different members need not intersect. So a leader whose ages predate its members inherits none.
+ *   <li>A response to a heartbeat confirms all earlier activity. So before each heartbeat, the leader sends a follower all activity that
+ *       the follower has not seen yet. Commits confirm activity too ({@link SessionAges#onLogged}).
+ *   <li>A voter that gets no ages from its leader has discarded its own ages. So for each confirmed activity, there is a quorum in which no
+ *       voter has a higher age for that session.
+ *   <li>A new leader uses each session's lowest age in a quorum. Until it has a quorum's reports, it counts from its own start, and does
+ *       not replace any follower's ages.
+ *   <li>Quorums of different member lists need not intersect. So a leader whose ages predate its member list inherits no ages.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -39,14 +41,14 @@ public final class LeaderAges {
     static final class Exchange {
         private final AgeMessage.Reader reader = new AgeMessage.Reader();
         private Sent sent = Sent.NOTHING;
-        /** Null before the report arrives, and after the leader has inherited. */
+        /** The follower's ages. Null before its report arrives, and after the leader has inherited the ages. */
         private ActivityTimes report;
     }
 
     private final Self self;
     private final Learners learners;
     private final SessionAges ages;
-    /** Since the last heartbeat. */
+    /** The activity since the last heartbeat. */
     private ActivityTimes changes = new ActivityTimes();
 
     private long beganMs;
@@ -58,7 +60,7 @@ public final class LeaderAges {
         this.ages = self.history().ages();
     }
 
-    /** This leader's session clock starts at that time. */
+    /** Called when this leader's session clock starts, with the clock's initial time. */
     public void begin(long clockMs) {
         beganMs = clockMs;
         ages.changeClock(clockMs);
@@ -74,7 +76,7 @@ public final class LeaderAges {
         onActive(sessionId, UNKNOWN);
     }
 
-    /** Takes a packet of a follower's report. Returns whether the next heartbeat has a new report to use. */
+    /** Handles one packet of a follower's report. Returns true if the next heartbeat has a new, complete report to use. */
     public boolean onReport(Learner follower, QuorumPacket packet) {
         AgeMessage message = follower.ages().reader.read(packet);
         if (message == null || hasInherited) {
@@ -90,7 +92,7 @@ public final class LeaderAges {
         AgeMessage update = new AgeMessage(Kind.CHANGES, clockMs, changes);
         changes = new ActivityTimes();
         ages.apply(update);
-        // The oracle has no say here, because the other voter may have confirmed activity alone.
+        // The oracle is not consulted here, because the other voter may have confirmed activity on its own.
         if (!hasInherited && self.quorums().isQuorum(this::hasReported)) {
             inherit(clients, clockMs);
         }

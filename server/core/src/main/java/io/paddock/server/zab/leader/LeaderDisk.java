@@ -7,42 +7,43 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether a leader must step down because its own disk is stuck or too slow (hazards H32, H47). It stays while
- * the followers commit without that disk, and while the other voters could not replace it: stepping down would only disconnect its clients.
+ * Decides whether a leader must step down because its own disk is stuck or too slow (hazards H32, H47). The leader keeps its role while the
+ * followers commit without that disk, and while the other voters could not replace it. Stepping down would then only disconnect its
+ * clients.
  *
  * <p>Owned by the replica thread.
  */
 public final class LeaderDisk {
 
-    /** A disk that is worth waiting for writes one batch of a backlog in less, or within a longer tick. */
+    /** A disk is too slow if it needs longer than this, and longer than a tick, to write one batch of a backlog. */
     private static final long BATCH_MS_MAX = 2_000;
 
-    /** And so much within {@code syncLimit}, or all that waited: a larger heap asks for no faster disk. */
+    /** A disk must write this much, or its whole backlog, within {@code syncLimit}. The cap keeps a larger heap from requiring a faster disk. */
     private static final long ENOUGH_BYTES = 256 << 20;
 
-    /** Nor does a short {@code syncLimit}. */
+    /** The minimum time allowed for a backlog, so that a short {@code syncLimit} does not require a faster disk. */
     private static final long BACKLOG_MS_MIN = 10_000;
 
     private final History history;
     private final ZabOptions options;
     private final OwnCapacity capacity;
 
-    /** When it last moved, or had nothing to do. */
-    private long movedMs;
+    /** When the disk last made progress or was idle. */
+    private long progressMs;
 
-    /** Since then, without pauses of this process: its log thread has stood still too. */
-    private long stillMs;
+    /** The time since the disk's last progress. Pauses of this process are excluded, because they also pause the log thread. */
+    private long stalledMs;
 
-    private long lookedMs;
+    private long lastCheckMs;
     private long durableSeen;
     private long committedSeen;
-    /** When a transaction was last committed, or none was waiting. */
+    /** The last time that a transaction was committed, or that no transaction was waiting for a commit. */
     private long committedMs;
 
-    /** One transaction at a time is timed on its way to the disk. */
+    /** The transaction whose time to reach the disk is being measured. Only one transaction is measured at a time. */
     private long timedZxid;
 
-    /** Without pauses as well. */
+    /** How long the measured transaction has waited so far, excluding pauses of this process. */
     private long timedMs;
 
     private long writtenBeforeBytes;
@@ -52,25 +53,25 @@ public final class LeaderDisk {
         this.options = self.options();
         this.capacity = self.capacity();
         this.committedMs = nowMs;
-        this.movedMs = nowMs;
-        this.lookedMs = nowMs;
+        this.progressMs = nowMs;
+        this.lastCheckMs = nowMs;
         this.durableSeen = history.durable();
         this.timedZxid = history.durable();
     }
 
-    /** Before the proposal is appended. */
+    /** Call before the proposal is appended. */
     public void onProposed(long nowMs) {
         if (history.end() == history.durable()) {
-            movedMs = nowMs;
+            progressMs = nowMs;
         }
     }
 
-    /** An fsync has finished. */
+    /** Called when an fsync has finished. */
     public void onMoved(long nowMs) {
-        movedMs = nowMs;
+        progressMs = nowMs;
     }
 
-    /** Why the leader is to resign; null if it is not. */
+    /** Returns why the leader must step down, or null if it may continue. */
     public String onTick(long nowMs, BooleanSupplier othersMayElect) {
         boolean writesWait =
                 history.oldestOutstanding() != null || capacity.log().awaitsMeasurement();
@@ -80,11 +81,11 @@ public final class LeaderDisk {
         }
         if (history.durable() != durableSeen || history.end() == history.durable()) {
             durableSeen = history.durable();
-            movedMs = nowMs;
+            progressMs = nowMs;
         }
-        long watchedMs = options.watchedMs(nowMs - lookedMs);
-        lookedMs = nowMs;
-        stillMs = Math.min(stillMs + watchedMs, nowMs - movedMs);
+        long watchedMs = options.watchedMs(nowMs - lastCheckMs);
+        lastCheckMs = nowMs;
+        stalledMs = Math.min(stalledMs + watchedMs, nowMs - progressMs);
         timedMs += watchedMs;
         long writtenBytes = history.lag().writtenBytes();
         if (history.durable() >= timedZxid || writtenBytes - writtenBeforeBytes >= ENOUGH_BYTES) {
@@ -92,11 +93,12 @@ public final class LeaderDisk {
             timedZxid = history.end();
             timedMs = 0;
         }
-        if (nowMs - Math.max(movedMs, committedMs) > options.syncLimitMs() && othersMayElect.getAsBoolean()) {
-            return "the disk wrote nothing for " + (nowMs - movedMs) + " ms";
+        if (nowMs - Math.max(progressMs, committedMs) > options.syncLimitMs() && othersMayElect.getAsBoolean()) {
+            return "the disk wrote nothing for " + (nowMs - progressMs) + " ms";
         }
-        // All writes wait for this disk alone then, which is borne while it is only a little slower than the others.
-        boolean isSlow = stillMs > Math.max(BATCH_MS_MAX, options.tickMs())
+        // When the lag holds writes back, all writes wait for this disk. That is tolerated only while it is slightly
+        // slower than the other disks.
+        boolean isSlow = stalledMs > Math.max(BATCH_MS_MAX, options.tickMs())
                 || timedMs > Math.max(BACKLOG_MS_MIN, options.syncLimitMs());
         return isSlow && history.lag().holdsWritesBack() ? history.lag().toString() : null;
     }

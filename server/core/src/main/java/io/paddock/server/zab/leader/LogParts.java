@@ -6,14 +6,14 @@ import io.paddock.server.zab.peer.MissingTxnRange;
 /**
  * Decides whether a learner that is far behind gets another part of the log before its synchronization begins (decision 0037).
  *
- * <p>The learner logs and applies a part, and then states its new last zxid. The leader forwards nothing to it meanwhile, so neither server holds
- * more than one part. The last stretch is an ordinary DIFF.
+ * <p>The learner logs and applies a part, and then reports its new last zxid, called its claim. The leader forwards nothing to the learner
+ * meanwhile, so neither server holds more than one part. The remaining transactions are sent as an ordinary DIFF.
  *
  * <p>Owned by its {@link Learner}.
  */
 final class LogParts {
 
-    /** A learner that needs more than this many times its first lack is hardly faster than the writers. */
+    /** A learner that needs more than this multiple of the transactions that it first lacked is hardly faster than the writers. */
     private static final int GROWTH_MAX = 5;
 
     private static final long NONE = -1;
@@ -23,7 +23,7 @@ final class LogParts {
     private long firstCount;
     private long lastClaim = NONE;
 
-    /** {@code heapBytes} is what a part may take on the learner, or 0 if it takes no parts. */
+    /** {@code heapBytes} is the heap that one part may use on the learner, or 0 if the learner accepts no parts. */
     LogParts(long heapBytes) {
         this.heapBytes = heapBytes;
     }
@@ -32,19 +32,19 @@ final class LogParts {
         return heapBytes;
     }
 
-    /** Whether the part that followed this claim had no transaction: the rest is short, or is not to be sent from the log. */
+    /** True if the part after this claim was empty. The remainder is then short, or must not be sent from the log. */
     boolean wasEmpty(long claim) {
         return claim == lastClaim;
     }
 
-    /** Returns true if the learner is to get a part now. */
-    boolean tryNext(long claim, MissingTxnRange lack, History history) {
+    /** Returns true if the leader should send the learner a part now. */
+    boolean tryNext(long claim, MissingTxnRange missing, History history) {
         if (heapBytes == 0 || wasEmpty(claim)) {
             return false;
         }
         if (firstClaim == NONE) {
             firstClaim = claim;
-            firstCount = lack.count();
+            firstCount = missing.count();
         }
         lastClaim = claim;
         MissingTxnRange sinceFirst = history.recent().lackOf(firstClaim, history.durable());

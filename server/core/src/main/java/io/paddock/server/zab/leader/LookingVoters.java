@@ -7,30 +7,33 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /**
- * Voters that go on looking for a leader although the election of this peer has found one some time ago: they have found
- * another, or could not reach this one in time (hazard H17). They will not come. If without them, and without those of whom
- * nothing is heard, no quorum is left, neither the leader nor who waits for it has anything to wait for; and those who look
- * may need just them to be a quorum.
+ * Tracks the voters that are still looking for a leader some time after this server's election has ended (hazard H17). They have found
+ * another leader, or could not reach the elected leader in time, so they will not connect. If no quorum remains without them and without
+ * the unresponsive voters, the elected leader and its learners should stop waiting. The looking voters may even need those servers to form
+ * a quorum.
  *
- * <p>Only speed depends on it, never safety: whoever gives up without need costs an election.
+ * <p>Safety never depends on this class. A server that gives up unnecessarily only causes another election.
  *
  * <p>Owned by the replica thread.
  */
 public final class LookingVoters {
 
-    /** A voter that looks no longer than this after the election may be about to come. */
+    /** A voter that is still looking within this time after the election may be about to connect. */
     private static final long LATE_MS = 1_000;
 
-    /** Then it has to say so twice: once may be an old word, read behind a pause of this process. */
-    private static final long AGAIN_MS = 200;
+    /** A late voter must send two votes at least this far apart. A single vote may be an old one that was read after a pause of this process. */
+    private static final long REPEAT_MS = 200;
 
     private final Quorums quorums;
     private final long electedMs;
-    /** When it was first heard late. */
-    private final TreeMap<Long, Long> heardMs = new TreeMap<>();
+    /** For each voter, when its first late vote arrived. */
+    private final TreeMap<Long, Long> firstLateVoteMs = new TreeMap<>();
 
-    /** Whose last word was a vote for another, and when. If that one is elected they fall silent. */
-    private final TreeMap<Long, Long> turnedAwayMs = new TreeMap<>();
+    /**
+     * The voters whose last vote was for another candidate, with the time of that vote. They stop sending votes if that candidate is
+     * elected.
+     */
+    private final TreeMap<Long, Long> votedForOtherMs = new TreeMap<>();
 
     private final TreeSet<Long> looking = new TreeSet<>();
     private final TreeSet<Long> absent = new TreeSet<>();
@@ -41,16 +44,16 @@ public final class LookingVoters {
     }
 
     /**
-     * That voter is still looking for a leader.
+     * Records that the voter is still looking for a leader.
      *
-     * @param nowAbsent voters that had no part in the election of this peer, or cannot be reached now
+     * @param nowAbsent the voters that did not take part in this server's election, or that are unreachable now
      */
     public void onLookingHeard(long sid, Set<Long> nowAbsent, long nowMs) {
         if (!quorums.isVoter(sid) || !isLate(electedMs, nowMs)) {
             return;
         }
-        heardMs.putIfAbsent(sid, nowMs);
-        if (nowMs - heardMs.get(sid) >= AGAIN_MS) {
+        firstLateVoteMs.putIfAbsent(sid, nowMs);
+        if (nowMs - firstLateVoteMs.get(sid) >= REPEAT_MS) {
             looking.add(sid);
         }
         if (!looking.isEmpty()) {
@@ -62,14 +65,14 @@ public final class LookingVoters {
 
     public void onVote(long sid, boolean forOurLeader, long nowMs) {
         if (forOurLeader) {
-            turnedAwayMs.remove(sid);
+            votedForOtherMs.remove(sid);
         } else if (quorums.isVoter(sid)) {
-            turnedAwayMs.put(sid, nowMs);
+            votedForOtherMs.put(sid, nowMs);
         }
     }
 
     public void onTick(long nowMs) {
-        turnedAwayMs.forEach((sid, sinceMs) -> {
+        votedForOtherMs.forEach((sid, sinceMs) -> {
             if (isLate(sinceMs, nowMs)) {
                 looking.add(sid);
             }
@@ -86,16 +89,17 @@ public final class LookingVoters {
     }
 
     public void onCame(long sid) {
-        turnedAwayMs.remove(sid);
-        heardMs.remove(sid);
+        votedForOtherMs.remove(sid);
+        firstLateVoteMs.remove(sid);
         looking.remove(sid);
         absent.remove(sid);
     }
 
     /**
-     * Whether no quorum is left without the voters that look elsewhere or are absent.
+     * True if no quorum remains without the voters that are looking for another leader or are absent.
      *
-     * @param came voters that have come, or need not come. A voter that keeps looking has left again, although its connection may still look open.
+     * @param came matches the voters that have connected, or need not connect. A voter that keeps looking has left again, although its
+     *     connection may still appear open.
      */
     public boolean leaveNoQuorum(LongPredicate came) {
         return !looking.isEmpty()

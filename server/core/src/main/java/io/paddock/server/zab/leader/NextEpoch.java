@@ -32,13 +32,13 @@ public final class NextEpoch {
     private static final long NEVER = Long.MAX_VALUE;
 
     private enum Step {
-        /** The leader writes down its promise. */
+        /** The leader is persisting its promise. */
         PROMISING,
-        /** Waits for those of a quorum. */
+        /** The leader is waiting for the promises of a quorum. */
         ASKING,
-        /** The leader writes the epoch down; a quorum may be faster. */
+        /** The leader is persisting the epoch as its current epoch. A quorum may acknowledge the epoch before that finishes. */
         WRITING,
-        /** Waits for a quorum that has it. */
+        /** The leader is waiting for a quorum to acknowledge the epoch. */
         WAITING
     }
 
@@ -47,13 +47,13 @@ public final class NextEpoch {
     private final long epoch;
     private final long beganMs;
     private Step step = Step.PROMISING;
-    /** Since when a quorum has it. */
+    /** The time at which a quorum had first acknowledged the epoch. */
     private long quorumMs = NEVER;
-    /** By link, as all that follows. */
+    /** The learners that have promised the epoch. This set and the next two contain link IDs. */
     private final Set<Long> promised = new TreeSet<>();
 
-    private final Set<Long> told = new TreeSet<>();
-    private final Set<Long> have = new TreeSet<>();
+    private final Set<Long> sentNewLeader = new TreeSet<>();
+    private final Set<Long> acknowledged = new TreeSet<>();
 
     public NextEpoch(Self self, Learners learners, long nowMs, EnsembleEffects effects) {
         this.self = self;
@@ -69,7 +69,7 @@ public final class NextEpoch {
         self.history().persistEpochs(epoch, self.history().currentEpoch(), effects);
     }
 
-    /** Servers of other makes know only epochs that begin with an election. */
+    /** True if all learners support a rollover without an election. ZooKeeper servers do not. */
     public static boolean isUnderstoodBy(Learners learners) {
         return learners.all().stream()
                 .allMatch(learner -> learner.isOurs() || learner.phase() == Learner.Phase.UNIDENTIFIED);
@@ -98,24 +98,24 @@ public final class NextEpoch {
         }
     }
 
-    /** Returns false for what has nothing to do with it. */
+    /** Returns false if the packet is not part of the rollover. */
     public boolean onPacket(Learner learner, QuorumPacket packet, EnsembleEffects effects) {
         if (packet.type() == PacketType.ACK_EPOCH) {
             promised.add(learner.link());
             if (step == Step.ASKING) {
                 tryWrite(effects);
             } else {
-                tell(learner.link(), effects);
+                sendNewLeader(learner.link(), effects);
             }
             return true;
         } else if (packet.type() == PacketType.ACK && packet.zxid() == Zxid.of(epoch, 0)) {
-            have.add(learner.link());
+            acknowledged.add(learner.link());
             return true;
         }
         return false;
     }
 
-    /** The oracle may stand in for a promise that will not come. */
+    /** Checks the promises again, because the oracle may now let the leader continue without a missing promise. */
     public void onTick(EnsembleEffects effects) {
         if (step == Step.ASKING) {
             tryWrite(effects);
@@ -126,12 +126,12 @@ public final class NextEpoch {
         if (isQuorumOf(promised)) {
             step = Step.WRITING;
             self.history().persistEpochs(epoch, epoch, effects);
-            promised.stream().filter(link -> learners.of(link) != null).forEach(link -> tell(link, effects));
+            promised.stream().filter(link -> learners.of(link) != null).forEach(link -> sendNewLeader(link, effects));
         }
     }
 
-    private void tell(long link, EnsembleEffects effects) {
-        told.add(link);
+    private void sendNewLeader(long link, EnsembleEffects effects) {
+        sentNewLeader.add(link);
         effects.send(link, QuorumPacket.of(PacketType.NEW_LEADER, Zxid.of(epoch, 0)));
     }
 
@@ -141,20 +141,20 @@ public final class NextEpoch {
     }
 
     public boolean hasBegun(long nowMs) {
-        if (step == Step.WAITING && isQuorumOf(have)) {
+        if (step == Step.WAITING && isQuorumOf(acknowledged)) {
             quorumMs = Math.min(quorumMs, nowMs);
             return nowMs - quorumMs > LATE_MS_MAX
-                    || learners.all().stream().allMatch(learner -> told.contains(learner.link()));
+                    || learners.all().stream().allMatch(learner -> sentNewLeader.contains(learner.link()));
         }
         return false;
     }
 
-    /** From here on transactions have its numbers. */
+    /** Completes the rollover. From now on, transactions get zxids of the new epoch. */
     public void begin(long nowMs, EnsembleEffects effects) {
         for (Learner learner : List.copyOf(learners.all())) {
-            if (told.contains(learner.link())) {
+            if (sentNewLeader.contains(learner.link())) {
                 learner.goesOn(epoch, nowMs);
-                if (have.contains(learner.link())) {
+                if (acknowledged.contains(learner.link())) {
                     learner.acked(Zxid.of(epoch, 0), nowMs);
                 }
                 effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
  */
 public final class Pings {
 
-    /** So many are timed before a line counts as long. */
+    /** The number of round trips that must be measured before a connection can count as high-latency. */
     public static final int SAMPLES_MIN = 8;
 
     private record Timed(long number, long sentMs) {}
@@ -16,21 +16,24 @@ public final class Pings {
     private long sent;
     private long answered;
 
-    /** The unanswered PINGs whose time is taken, oldest first. */
+    /** The unanswered PINGs whose round trip is being measured, oldest first. */
     private final ArrayDeque<Timed> timed = new ArrayDeque<>();
-    /** When the latest timed PING that has an answer was sent. */
+    /** The send time of the latest measured PING that has been answered. */
     private long followedAtMs = SessionReports.NEVER;
 
     private int samples;
 
-    /** One was answered within the millisecond. Load makes others slow, and no line longer. */
-    private boolean near;
+    /**
+     * True once a PING was answered within the same millisecond. One such PING is enough, because load can delay other responses but does
+     * not change the network's latency.
+     */
+    private boolean isLowLatency;
 
     void onSent() {
         sent++;
     }
 
-    /** It has just been sent. */
+    /** Starts measuring the round trip of the PING that has just been sent. */
     public void timeLast(long nowMs) {
         if (sent > answered) {
             timed.add(new Timed(sent, nowMs));
@@ -41,12 +44,12 @@ public final class Pings {
         answered++;
         if (!timed.isEmpty() && timed.peek().number() == answered) {
             followedAtMs = timed.remove().sentMs();
-            near |= nowMs == followedAtMs;
+            isLowLatency |= nowMs == followedAtMs;
             samples = Math.min(samples + 1, SAMPLES_MIN);
         }
     }
 
-    /** The learner still followed this leader at that time. */
+    /** Returns the latest time at which the learner is known to have followed this leader. */
     long followedAtMs() {
         return followedAtMs;
     }
@@ -59,8 +62,8 @@ public final class Pings {
         return answered;
     }
 
-    /** Whether a round trip costs more than a further packet does. No guarantee depends on it. */
+    /** True if the latency is so high that saving a round trip is worth an extra packet. No guarantee depends on this estimate. */
     boolean areSlow() {
-        return !near && samples == SAMPLES_MIN;
+        return !isLowLatency && samples == SAMPLES_MIN;
     }
 }

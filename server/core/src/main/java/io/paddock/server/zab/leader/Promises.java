@@ -8,24 +8,27 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The responses to a new leader's epoch, and the rule for a lost disk (hazard H19): if a voter that every quorum needs has the current epoch 0,
- * discovery needs the promises of all voters.
+ * Collects the responses to a new leader's epoch, and enforces the rule for a lost disk (hazard H19): if a voter that every quorum needs
+ * has the current epoch 0, discovery needs the promises of all voters.
  *
  * <ol>
  *   <li>No leader can restore such a voter first, so it takes part although it may have forgotten what it acknowledged and promised.
  *   <li>Two quorums may share only that voter. So any other voter may have the last copy of a committed transaction, or the latest epoch.
- *   <li>An ACKEPOCH states the sender's own disk, after its promise. A vote may be old or second-hand, so it proves nothing.
+ *   <li>An ACKEPOCH describes the sender's own disk, after its promise. A vote may be old or second-hand, so it proves nothing.
  *   <li>The voter's epoch stays 0 until it has a leader's whole history. So the rule survives every restart.
- *   <li>A promise from before the loss may have been overtaken by an epoch that only the lost disk knew. So a voter without data counts only
- *       if this leader knew of the voter before it chose its epoch. Every promise is then younger than the loss.
+ *   <li>A promise from before the loss may have been superseded by an epoch that was recorded only on the lost disk. So a voter without
+ *       data counts only if this leader knew of the voter before it chose its epoch. Every promise was then made after the loss.
  * </ol>
  *
  * <p>A leader whose log has lost its end (hazard H42) loses no committed transaction that another voter has:
  *
  * <ol>
- *   <li>It needs the promises of a quorum without itself, or of all voters with data. So one of them reports each such transaction.
- *   <li>None of them is ahead in the order of votes. The leader's complete log would have passed that test too, so it had the transaction.
- *   <li>None of them has a later last zxid. What is left of the log is a prefix that reaches the transaction's zxid, so it has the transaction.
+ *   <li>The leader needs the promises of a quorum without itself, or of all voters with data. So one of those voters reports each such
+ *       transaction.
+ *   <li>None of those voters is ahead in the order of votes. The leader's complete log would have passed that test too, so the complete log
+ *       contained the transaction.
+ *   <li>None of those voters has a later last zxid. The remaining log is a prefix that reaches the transaction's zxid, so it still contains
+ *       the transaction.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -34,7 +37,10 @@ public final class Promises {
 
     /** What the election knows about the other voters. */
     public interface Election {
-        /** The only exception to the rule: a first installation may start before all of its voters exist. */
+        /**
+         * True if discovery may proceed without the voter. This is the only exception to the lost-disk rule: a first installation may start
+         * before all of its voters exist.
+         */
         boolean mayStartWithout(long voter, long nowMs);
 
         boolean hasReportedNoData(long voter);
@@ -52,10 +58,10 @@ public final class Promises {
     /** These servers have never completed a synchronization, or have lost their data since. */
     private final TreeSet<Long> empty = new TreeSet<>();
 
-    /** When the epoch was chosen, these connections had a known learner. */
+    /** The connections whose learner had identified itself when the epoch was chosen. */
     private final TreeSet<Long> earlyLinks = new TreeSet<>();
 
-    /** When the epoch was chosen, these voters had reported that they have no data. */
+    /** The voters that had reported having no data when the epoch was chosen. */
     private final TreeSet<Long> earlyWithoutData = new TreeSet<>();
 
     /** The responses of these voters cannot count in this epoch. */
@@ -78,7 +84,7 @@ public final class Promises {
         return earlyLinks.contains(learner.link());
     }
 
-    /** Takes the ACKEPOCH of a learner that is not ahead of this leader. */
+    /** Records the ACKEPOCH of a learner that is not ahead of this leader. */
     public void onResponse(Learner learner, long currentEpoch) {
         boolean hasNoData = !learner.follower() && learner.claim() == -1;
         if (learner.counts() || (hasNoData && (cameBeforeEpoch(learner) || earlyWithoutData.contains(learner.sid())))) {
@@ -105,7 +111,7 @@ public final class Promises {
         }
     }
 
-    /** The voter has restarted without its data, so it will not keep its promise. Its old connection may still look alive. */
+    /** Called when a voter has restarted without its data, and so will not keep its promise. Its old connection may still appear alive. */
     public void onDataLost(long sid) {
         if (followers.remove(sid)) {
             refused.add(sid);
@@ -158,9 +164,9 @@ public final class Promises {
     }
 
     /**
-     * Whether a leader must step down for this ACKEPOCH, if the connection is younger than its epoch.
-     * The learner may have forgotten its promise to a later
-     * leader, and would give this one a quorum again. The epoch -1 hides the learner's current epoch, so its zxid decides.
+     * True if a leader must step down for this ACKEPOCH from a connection that was opened after the epoch was chosen. The learner may have
+     * forgotten its promise to a later leader, and would give this leader a quorum again. The epoch -1 hides the learner's current epoch,
+     * so in that case the learner's zxid decides.
      */
     public static boolean needsNewDiscovery(Learner learner, long currentEpoch, Quorums deciders) {
         boolean isEmpty = currentEpoch == 0 || (currentEpoch == -1 && learner.claim() == 0);

@@ -33,7 +33,10 @@ public final class ProposalQuorums {
     private final Learners learners;
     private final Oracle oracle;
 
-    /** Those before and those after the last change, who both have to agree to what came behind it, up to {@link #bothEnd}. */
+    /**
+     * The joint quorums of the old and the new members of the last change. The proposals after that change, up to {@link #bothEnd}, need
+     * both.
+     */
     private Quorums both;
 
     private long bothEnd = Long.MIN_VALUE;
@@ -48,10 +51,10 @@ public final class ProposalQuorums {
     }
 
     /**
-     * The end of what is agreed to.
+     * Returns the highest zxid that the required quorums have acknowledged.
      *
-     * @param mark how far a voter has everything on disk; 0 for one that is not heard of
-     * @param markOfAny the same, also for one that observes now, and may have voted before the change
+     * @param mark returns the zxid up to which a voter has everything on disk; 0 for a voter that does not follow
+     * @param markOfAny like {@code mark}, but also covers an observer, which may have been a voter before the change
      */
     public long end(LongUnaryOperator mark, LongUnaryOperator markOfAny) {
         long byDeciders = learners.deciders(members.quorums()).quorumFloor(mark);
@@ -63,14 +66,14 @@ public final class ProposalQuorums {
         return byBoth < bothEnd ? Math.min(end, byBoth) : end;
     }
 
-    /** What was proposed before a change that is under way: the members in force are enough for that. */
+    /** Returns the highest acknowledged zxid before the pending change. Those proposals need only a quorum of the current members. */
     private long beforeChange(LongUnaryOperator mark) {
         return Math.min(
                 learners.deciders(members.current()).quorumFloor(mark),
                 members.lastSeen().version() - 1);
     }
 
-    /** Whether a change of the members has a part in what is outstanding. */
+    /** True if a membership change affects any outstanding proposal. */
     boolean changes() {
         return members.changes() || waitsForBoth();
     }
@@ -80,9 +83,9 @@ public final class ProposalQuorums {
     }
 
     /**
-     * Whether the voters that are there are enough for all that is proposed.
+     * True if the present voters are enough to commit all proposals.
      *
-     * @param presentOrObserving the same, also for one that observes now
+     * @param presentOrObserving like {@code present}, but also matches a server that is now an observer
      */
     public boolean isQuorum(LongPredicate present, LongPredicate presentOrObserving) {
         return oracle.deciders(members.quorums(), present).isQuorum(present)
@@ -93,7 +96,7 @@ public final class ProposalQuorums {
         return members.changes() && members.lastSeen().version() == proposal.zxid();
     }
 
-    /** The members that were proposed are in force. */
+    /** Activates the proposed member list. */
     public void activate(long lastProposed, EnsembleEffects effects) {
         both = members.quorums();
         bothEnd = lastProposed;
@@ -101,21 +104,21 @@ public final class ProposalQuorums {
     }
 
     /**
-     * Who leads the proposed members: this server, if it has a vote among them and the others find it where it is. Else the one that
-     * lacks least of what is outstanding, as that may be lost.
+     * Returns the leader of the proposed members. This server remains the leader if it is still a voter and keeps its addresses. Otherwise
+     * the voter that has acknowledged the most becomes the leader, because outstanding proposals that it lacks may be lost.
      */
     public long leaderOfProposed(LongUnaryOperator mark) {
         return leaderOf(members.lastSeen(), members.current().peer(self), mark);
     }
 
-    /** Who leads the members in force, if they have left this server out. */
+    /** Returns the leader of the current members, for the case that this server is no longer one of their voters. */
     public long leaderOfCurrent(LongUnaryOperator mark) {
         return leaderOf(members.current(), null, mark);
     }
 
-    private long leaderOf(Ensemble ensemble, Peer here, LongUnaryOperator mark) {
-        Peer there = ensemble.peer(self);
-        if (there != null && there.voter() && (here == null || there.addresses().equals(here.addresses()))) {
+    private long leaderOf(Ensemble ensemble, Peer oldEntry, LongUnaryOperator mark) {
+        Peer newEntry = ensemble.peer(self);
+        if (newEntry != null && newEntry.voter() && (oldEntry == null || newEntry.addresses().equals(oldEntry.addresses()))) {
             return self;
         }
         return ensemble.voters().stream()

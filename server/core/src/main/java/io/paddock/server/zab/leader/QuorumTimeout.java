@@ -8,10 +8,10 @@ import io.paddock.server.zab.peer.ZabOptions;
 /**
  * Decides how long a leader without heartbeats from a quorum keeps its role (hazard H26).
  *
- * <p>Followers may leave a Paddock leader long before {@code syncLimit} ({@code FailoverPolicy}), and their new leader expires a pinging client's
- * session about one session timeout later. The old leader and its learners must stop serving a session before that, or two clients could hold the same lock.
- * Where the leader confirms reports, each server does that for each connection (G4, G6). The leader then stays until {@code syncLimit}, so a short
- * outage of the network causes no election.
+ * <p>Followers may leave a Paddock leader long before {@code syncLimit} ({@code FailoverPolicy}). About one session timeout later, their
+ * new leader expires the session of a client that is still pinging the old leader. The old leader and its learners must stop serving the
+ * session before that, or two clients could hold the same lock. If the leader confirms activity reports, each server enforces this deadline
+ * for each connection (G4, G6). The leader then keeps its role until {@code syncLimit}, so a short network outage causes no election.
  *
  * <p>Otherwise the leader steps down after the followers' timeout plus half of the shortest session timeout. A client has the other half to
  * reconnect to another server. ZooKeeper followers stay until {@code syncLimit}, so they count as responsive.
@@ -25,12 +25,12 @@ public final class QuorumTimeout {
     private final Self self;
     private final Learners learners;
     private final ProposalQuorums agreement;
-    private long lookedMs;
+    private long lastCheckMs;
 
-    /** How long this leader has run since its quorum may have left. */
+    /** How long this leader has been running since its quorum may have left it. */
     private long overdueMs;
 
-    /** Of that: finding it takes a look at each session. */
+    /** The limit for {@link #overdueMs}. It is cached, because computing it scans all sessions. */
     private long limitMs = UNKNOWN;
 
     private boolean cutOff;
@@ -39,17 +39,20 @@ public final class QuorumTimeout {
         this.self = self;
         this.learners = learners;
         this.agreement = agreement;
-        this.lookedMs = nowMs;
+        this.lastCheckMs = nowMs;
     }
 
-    /** Whether it is time to give up; if so, the followers that are silent are dropped. An oracle may let the leader go on without them. */
+    /**
+     * Returns true if the timeout has expired, and in that case disconnects the silent followers. An oracle may let the leader continue
+     * without them.
+     */
     public boolean tryDropSilent(long nowMs, ClientSide clients, EnsembleEffects effects) {
         ZabOptions options = self.options();
-        long watchedMs = options.watchedMs(nowMs - lookedMs);
+        long watchedMs = options.watchedMs(nowMs - lastCheckMs);
         for (Learner learner : learners.all()) {
-            learner.awaited(watchedMs, lookedMs, nowMs);
+            learner.awaited(watchedMs, lastCheckMs, nowMs);
         }
-        lookedMs = nowMs;
+        lastCheckMs = nowMs;
         boolean wasCutOff = cutOff;
         cutOff = !isQuorumHeard();
         overdueMs = cutOff && wasCutOff ? overdueMs + watchedMs : 0;

@@ -4,17 +4,18 @@ import java.util.Collections;
 import java.util.SortedSet;
 
 /**
- * Which session activity a leader has {@linkplain SessionReports confirmed}. Immutable.
+ * Describes which session activity a leader has {@linkplain SessionReports confirmed}. Immutable.
  *
- * @param beforeMs the activity that this server took before that time is confirmed
- * @param expiring the exceptions: sessions whose expiry was proposed and not yet applied by the leader. Their activity may have come too late
+ * @param beforeMs the activity that this server recorded before this time is confirmed
+ * @param expiring the exceptions: sessions whose expiry the leader has proposed but not yet applied. Their activity may have arrived too
+ *     late.
  */
 public record ReportConfirmation(long beforeMs, SortedSet<Long> expiring) {
 
     public static final ReportConfirmation NONE =
             new ReportConfirmation(SessionReports.NEVER, Collections.emptySortedSet());
 
-    /** Returns the confirmation that reaches further. */
+    /** Returns the later of the two confirmations. */
     public ReportConfirmation orLater(ReportConfirmation other) {
         return other.beforeMs > beforeMs ? other : this;
     }

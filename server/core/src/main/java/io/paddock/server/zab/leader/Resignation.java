@@ -3,9 +3,8 @@ package io.paddock.server.zab.leader;
 /**
  * A leader's decision to step down.
  *
- * @param reason for the log and for the learners
- * @param failed whether this server could not do its job, so that it pauses before it becomes a candidate again (hazard
- *     H31)
+ * @param reason the explanation that is logged, and given when the learners are disconnected
+ * @param failed true if this server failed as a leader, so that it pauses before it becomes a candidate again (hazard H31)
  */
 public record Resignation(String reason, boolean failed) {
 

@@ -21,10 +21,13 @@ public final class SessionReports {
     /** A time before all others. */
     public static final long NEVER = Long.MIN_VALUE;
 
-    /** Keeps a PING within 64 KB. A mass expiry has about half as many outstanding. */
+    /**
+     * The maximum number of expiring sessions in a PING, which keeps it within 64 KB. During a mass expiry, about half as many are
+     * outstanding.
+     */
     static final int EXPIRING_MAX = 8_000;
 
-    /** @param touches the data of the response; null at its sender */
+    /** @param touches the data of the response; null on the sending server */
     @SuppressWarnings("ArrayRecordComponent") // Reports are never compared.
     private record Report(long ms, byte[] touches) {
         boolean namesAny(Set<Long> sessions) {
@@ -58,8 +61,9 @@ public final class SessionReports {
     }
 
     /**
-     * For the receiver: returns the data of a PING that confirms further reports, or null if there are none. The PING lists the expiring sessions. If it
-     * cannot, a report that names one of them waits for the commit of that expiry, and so do all later reports.
+     * Called on the receiver of the reports. Returns the data of a PING that confirms further reports, or null if there are none. The PING
+     * lists the expiring sessions. If that is not possible, a report that names an expiring session is not confirmed until the expiry is
+     * committed, and neither are later reports.
      *
      * @param understandsExpiring whether the sender of the reports reads the list
      */
@@ -84,7 +88,7 @@ public final class SessionReports {
         return out.toByteArray();
     }
 
-    /** For the sender: takes the data of a PING, which may be null, and returns what it newly confirms. */
+    /** Called on the sender of the reports with the data of a PING, which may be null. Returns the activity that the PING newly confirms. */
     public ReportConfirmation onConfirmation(byte[] data) {
         if (data == null) {
             return ReportConfirmation.NONE;

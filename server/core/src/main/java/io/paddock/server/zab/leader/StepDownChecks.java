@@ -14,13 +14,13 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>its own disk holds up the ensemble ({@link LeaderDisk});
- *   <li>it has heard no quorum for too long ({@link QuorumTimeout});
+ *   <li>it has not heard from a quorum for too long ({@link QuorumTimeout});
  *   <li>no quorum has responded and acknowledged for a tick (hazard H30);
- *   <li>it has no quorum, and the voters that it needs are looking for another leader, as they do after a long pause of this one;
+ *   <li>it has no quorum, and the voters that it needs are looking for another leader, for example after a long pause of this leader;
  *   <li>a voter has promised a later epoch.
  * </ol>
  *
- * <p>{@link EpochRollover} has the remaining reason. Owned by the replica thread.
+ * <p>{@link EpochRollover} handles the one remaining case, a zxid rollover. Owned by the replica thread.
  */
 public final class StepDownChecks {
 
@@ -35,14 +35,14 @@ public final class StepDownChecks {
     /** The voters that are looking for a leader, with the time of their latest vote. */
     private final TreeMap<Long, Long> lookingVoters = new TreeMap<>();
 
-    /** Each voter's latest vote. A voter votes for at least its own history. */
+    /** Each voter's latest vote. The history in a vote is at least as recent as the voter's own. */
     private final TreeMap<Long, HistoryEnd> votes = new TreeMap<>();
 
     /** When each voter last voted. */
     private final TreeMap<Long, Long> lastVotesMs = new TreeMap<>();
 
     private long noQuorumSinceMs = NEVER;
-    /** For how long the quorum had been silent when its connections ended. */
+    /** How long the quorum had been silent when its connections closed. */
     private long silentBeforeMs;
 
     public StepDownChecks(Self self, Learners learners, ProposalQuorums agreement, Broadcast broadcast, long nowMs) {
@@ -86,14 +86,14 @@ public final class StepDownChecks {
         learners.dropIdle(nowMs, true, effects);
         boolean cutOff = silence.tryDropSilent(nowMs, clients, effects);
         for (long voter : lookingVoters.keySet()) {
-            // The end of a dead connection never arrives.
+            // A dead connection may never report that it has closed.
             Learner follower = learners.follower(voter);
             if (follower != null && follower.silentMs() >= self.options().silenceMs()) {
                 learners.drop(follower, follower + " is silent and is looking for a leader", effects);
             }
         }
         if (broadcast.hasQuorum()) {
-            // A recent vote stays: the end of the voter's connection may not have been read yet.
+            // Keep recent votes, because this server may not have noticed yet that the voter's connection has closed.
             lookingVoters
                     .values()
                     .removeIf(votedMs -> nowMs - votedMs >= self.options().pingMs());
@@ -117,7 +117,10 @@ public final class StepDownChecks {
         return null;
     }
 
-    /** A looking voter joins only a leader that a quorum follows. It may need this server and its remaining followers to elect one. */
+    /**
+     * A looking voter joins only a leader that a quorum follows. The voter may need this server and its remaining followers to elect a new
+     * leader.
+     */
     private boolean blocksElection() {
         return !self.quorums().isQuorum(sid -> sid == self.sid() || learners.follower(sid) != null)
                 && lookingVoters.entrySet().stream()
@@ -155,8 +158,8 @@ public final class StepDownChecks {
     }
 
     /**
-     * No voter of this ensemble has more than its leader. One that does belongs to another ensemble, and its data would replace ours in the next
-     * election. A voter whose vote is still unknown is rejected too, and connects again.
+     * No voter of this ensemble is ahead of its leader. A voter that is ahead belongs to another ensemble, and its data would replace this
+     * ensemble's data in the next election. A voter whose vote is still unknown is rejected too, and connects again.
      */
     private void requireNotAhead(Learner voter, long epoch, EnsembleEffects effects) {
         HistoryEnd vote = votes.get(voter.sid());
@@ -166,7 +169,7 @@ public final class StepDownChecks {
         }
         HistoryEnd own = new HistoryEnd(
                 epoch, Math.max(broadcast.lastZxid(), self.history().end()));
-        // The voter's epoch files may be older than data that was copied beside them.
+        // The voter's epoch files may be older than data that was copied into its data directory.
         boolean isAhead = vote.isAheadOf(own) || Zxid.epoch(vote.zxid()) > epoch;
         if (isAhead) {
             effects.rejectsVoterAhead(voter.sid());
