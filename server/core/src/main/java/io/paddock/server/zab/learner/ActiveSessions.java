@@ -18,19 +18,25 @@ import java.util.Map;
  */
 public final class ActiveSessions {
 
-    /** In one answer: a leader ends the link for a packet of more than 2 MB, and each takes 12 bytes. The others go with the next. */
+    /**
+     * The maximum number of sessions in one response. Each takes 12 bytes, and a leader closes the connection if a packet exceeds 2 MB. The
+     * remaining sessions go into the next response.
+     */
     static final int TOUCHES_MAX = 170_000;
 
     private final Map<Long, Integer> timeoutsMs = new LinkedHashMap<>();
 
-    /** Of sessions that came back with another timeout than the log has. A leader of another make takes over each that it is told. */
+    /**
+     * The timeouts of sessions that reconnected with a different timeout than the logged one. A ZooKeeper leader adopts any timeout that is
+     * reported.
+     */
     private final Map<Long, Integer> renegotiatedMs = new HashMap<>();
 
     /**
-     * The session was heard, or opened.
+     * Records that the session was active or was opened.
      *
-     * @param timeoutMs as agreed; null if the session is not known (yet). Then nothing is told: leaders of other makes take 0 for
-     *     its timeout, and end it at once
+     * @param timeoutMs the negotiated timeout, or null if the session is not known yet. An unknown session is not reported, because a
+     *     ZooKeeper leader would adopt 0 as its timeout and expire it at once.
      */
     public void heard(long sessionId, Integer timeoutMs) {
         if (timeoutMs != null) {
@@ -41,9 +47,9 @@ public final class ActiveSessions {
     }
 
     /**
-     * A client comes back to its session here.
+     * Records that a client has resumed its session on this server.
      *
-     * @param loggedMs the timeout with which it was opened; null if it is not known (yet)
+     * @param loggedMs the timeout with which the session was opened; null if the session is not known yet
      */
     public void resumed(long sessionId, int timeoutMs, Integer loggedMs) {
         if (loggedMs != null && loggedMs == timeoutMs) {
@@ -63,7 +69,7 @@ public final class ActiveSessions {
         return timeoutsMs.isEmpty();
     }
 
-    /** The answer to a PING. From here on sessions are collected for the next one. */
+    /** Returns the response to a PING, and removes the reported sessions. */
     public QuorumPacket answer(long zxid) {
         List<Touch> touches = new ArrayList<>(Math.min(timeoutsMs.size(), TOUCHES_MAX));
         Iterator<Map.Entry<Long, Integer>> oldest = timeoutsMs.entrySet().iterator();

@@ -28,20 +28,20 @@ public final class LearnerEpochRollover {
     private Step step = Step.PROMISING;
     private boolean begun;
 
-    /** @param ask LEADERINFO */
-    public LearnerEpochRollover(History history, long link, QuorumPacket ask, EnsembleEffects effects) {
+    /** @param leaderInfo the leader's LEADERINFO packet */
+    public LearnerEpochRollover(History history, long link, QuorumPacket leaderInfo, EnsembleEffects effects) {
         this.history = history;
         this.link = link;
-        this.epoch = Zxid.epoch(ask.zxid());
-        checkOffer(ask, history.acceptedEpoch());
+        this.epoch = Zxid.epoch(leaderInfo.zxid());
+        checkOffer(leaderInfo, history.acceptedEpoch());
         history.persistEpochs(epoch, history.currentEpoch(), effects);
     }
 
     /** Throws a {@link ProtocolViolation} unless the packet offers an epoch that can follow the promised one. */
-    public static void checkOffer(QuorumPacket ask, long promised) {
-        long leap = Zxid.epoch(ask.zxid()) - promised;
-        if (ask.type() != PacketType.LEADER_INFO || leap <= 0 || leap > Learners.EPOCH_LEAP_MAX) {
-            throw ProtocolViolation.unexpected(ask, "for a server that has promised epoch " + promised);
+    public static void checkOffer(QuorumPacket leaderInfo, long promised) {
+        long leap = Zxid.epoch(leaderInfo.zxid()) - promised;
+        if (leaderInfo.type() != PacketType.LEADER_INFO || leap <= 0 || leap > Learners.EPOCH_LEAP_MAX) {
+            throw ProtocolViolation.unexpected(leaderInfo, "for a server that has promised epoch " + promised);
         }
     }
 
@@ -49,12 +49,12 @@ public final class LearnerEpochRollover {
         return epoch;
     }
 
-    /** Whether its leader has no more to say of it: what follows is about a later one. */
+    /** True once the leader has sent its last packet for this epoch. Further rollover packets belong to a later epoch. */
     public boolean isSaid() {
         return begun;
     }
 
-    /** NEWLEADER and UPTODATE. */
+    /** Handles the leader's NEWLEADER and UPTODATE packets. */
     public void onPacket(QuorumPacket packet, EnsembleEffects effects) {
         if (packet.type() == PacketType.NEW_LEADER && step == Step.PROMISED && Zxid.epoch(packet.zxid()) == epoch) {
             step = Step.WRITING;
@@ -79,7 +79,7 @@ public final class LearnerEpochRollover {
         }
     }
 
-    /** Whether the leader says so, and it is on disk here. */
+    /** True if the leader has announced the start of the epoch, and the epoch is on this server's disk. */
     public boolean hasBegun() {
         return begun && step == Step.WRITTEN;
     }
