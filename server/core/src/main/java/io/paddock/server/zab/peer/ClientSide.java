@@ -12,16 +12,19 @@ import java.util.function.LongUnaryOperator;
  */
 public interface ClientSide {
 
-    /** Before anybody is served. */
+    /** An instance that does nothing, used until the role serves clients. */
     ClientSide NOBODY = new ClientSide() {};
 
-    /** A learner passes on what its clients want, or tells of its sessions: REQUEST, REVALIDATE or PING. */
+    /** Called when a learner forwards a client request or reports its active sessions: REQUEST, REVALIDATE or PING. */
     default void onRequested(long link, QuorumPacket packet) {}
 
-    /** The leader answers a learner: SYNC or REVALIDATE. An observer master may also give a REQUEST back. */
+    /** Called on a learner with the leader's response: SYNC or REVALIDATE. An observer master may also return a refused REQUEST. */
     default void onAnswered(QuorumPacket packet) {}
 
-    /** Of all sessions, as the next leader would count it; {@link Integer#MAX_VALUE} if there is none. Takes a look at each. */
+    /**
+     * Returns the shortest session timeout that the next leader would apply, or {@link Integer#MAX_VALUE} if there is no session. Scans all
+     * sessions.
+     */
     default int shortestSessionTimeoutMs() {
         return Integer.MAX_VALUE;
     }
@@ -31,14 +34,17 @@ public interface ClientSide {
         return Collections.emptySortedSet();
     }
 
-    /** Returns the time of the clock by which this leader expires sessions. */
+    /** Returns the current time of this leader's clock for session expiry. */
     default long sessionClockMs() {
         return 0;
     }
 
-    /** The leader knows now when each session was last active. It keeps the ages of those sessions for which the function is called. */
+    /**
+     * Called once the leader knows when each session was last active. The leader keeps the ages of only those sessions that are passed to
+     * the function.
+     */
     default void inheritAges(LongUnaryOperator lastActiveMs) {}
 
-    /** The leader answers one of its own clients: everything that was proposed before its sync is committed. */
+    /** Called on the leader when the sync of one of its own clients completes: everything that was proposed before the sync is committed. */
     default void onSynced(WriteRequest.Origin origin) {}
 }

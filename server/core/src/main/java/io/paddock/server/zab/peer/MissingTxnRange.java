@@ -12,17 +12,17 @@ import java.util.List;
  */
 public record MissingTxnRange(List<Span> logged, List<Proposal> newer) {
 
-    /** Transactions of one epoch, both ends included. */
+    /** A range of transactions within one epoch, including both ends. */
     public record Span(long first, long last) {}
 
-    /** The zxid of the last transaction. */
+    /** Returns the zxid of the last transaction. */
     public long end() {
         return newer.isEmpty()
                 ? logged.get(logged.size() - 1).last()
                 : newer.get(newer.size() - 1).zxid();
     }
 
-    /** How many transactions. */
+    /** Returns the number of transactions. */
     public long count() {
         long count = newer.size();
         for (Span span : logged) {

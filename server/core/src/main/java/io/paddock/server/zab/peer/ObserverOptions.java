@@ -1,10 +1,10 @@
 package io.paddock.server.zab.peer;
 
 /**
- * How observers are served, and what they keep (quorum protocol, section 14).
+ * The options for serving observers, and for what observers write to disk (quorum protocol, section 14).
  *
- * @param masterPort where followers serve observers, the same number on all servers; 0 if observers connect to the leader
- * @param logs an observer writes a transaction log and snapshots
+ * @param masterPort the port on which followers serve observers, the same on all servers; 0 if observers connect to the leader
+ * @param logs whether an observer writes a transaction log and snapshots
  * @param snapSyncsMax how many observers may receive a snapshot at the same time
  * @param diffSyncsMax how many observers may receive transactions from the log at the same time
  */

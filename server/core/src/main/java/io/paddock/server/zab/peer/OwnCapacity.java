@@ -3,10 +3,10 @@ package io.paddock.server.zab.peer;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.LogLimit;
 
-/** What this server can store. Its roles report it to the leader. Owned by the replica thread. */
+/** This server's storage capacity, which its roles report to the leader. Owned by the replica thread. */
 public final class OwnCapacity {
 
-    /** A disk with a larger window needs no protection. */
+    /** A window of this size or more counts as unlimited, because such a disk needs no protection. */
     private static final long WINDOW_BYTES_MAX = 128 << 20;
 
     private Capacity capacity = Capacity.UNLIMITED;
@@ -20,7 +20,10 @@ public final class OwnCapacity {
         capacity = next;
     }
 
-    /** Rounds down to a power of two, so that few measurements cause a report. */
+    /**
+     * Sets how much the disk can take before the next acknowledgement. Rounds down to a power of two, so that few measurements cause a
+     * report.
+     */
     public void setWindow(long bytes) {
         long windowBytes = bytes < WINDOW_BYTES_MAX ? Long.highestOneBit(bytes) : Capacity.NO_LIMIT;
         capacity = new Capacity(capacity.treeBytes(), capacity.disk(), windowBytes);

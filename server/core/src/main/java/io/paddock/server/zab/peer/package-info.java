@@ -1,6 +1,6 @@
 /**
- * What a role gets from its server: the options, the members ({@link Configuration}), the disk and the network ({@link
- * EnsembleEffects}), and the clients ({@link ClientSide}).
+ * The services that a server provides to its roles: the options, the members ({@link Configuration}), the disk and the network
+ * ({@link EnsembleEffects}), and the clients ({@link ClientSide}).
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code zab.wire}, {@code ensemble}, {@code txn}, {@code space}.
  */
