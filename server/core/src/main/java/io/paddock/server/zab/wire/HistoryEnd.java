@@ -3,10 +3,10 @@ package io.paddock.server.zab.wire;
 import io.paddock.common.Zxid;
 
 /**
- * What a peer says it has, in the order of elections (specification, quorum protocol 5.5).
+ * The end of the history that a server reports, ordered as in elections (specification, quorum protocol 5.5).
  *
- * @param epoch the newest one whose initial history it has
- * @param zxid of its newest transaction
+ * @param epoch the newest epoch whose initial history the server has
+ * @param zxid the zxid of the server's newest transaction
  */
 public record HistoryEnd(long epoch, long zxid) {
 

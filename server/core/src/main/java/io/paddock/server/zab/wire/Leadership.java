@@ -1,7 +1,8 @@
 package io.paddock.server.zab.wire;
 
 /**
- * The period of one leader that writes session markers. Client connections are held only from one such leadership to another.
+ * The tenure of one leader that writes session markers. Client connections stay open across a leader change only if both leaders write
+ * markers.
  *
  * @param firstEpoch identifies the leadership; a zxid rollover changes the epoch, but not the leadership
  * @param markersAfterEpoch every leader that was established in a later epoch than this has written session markers

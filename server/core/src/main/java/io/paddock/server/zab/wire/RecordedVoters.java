@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
  * The member lists under which a recovered history may have had its latest commits. A server keeps them in its data directory. A leader appends them to
  * the list in NEWLEADER as comments, which ZooKeeper and earlier releases skip.
  *
- * @param recovery the fingerprint of the recovery. Beside any other history, such as one that an operator has put back, the lists mean nothing
- * @param lists the leader's own list is the last. There are others only until that leader is known to be established. There is none once the
- *     recovery has ended
- * @param usual the list from before the first {@code paddock recover}, or null if it is unknown. Release 1.2.0 skips and drops it
- * @param cutoff null unless {@code paddock recover} has made this record. It matters only until the recovery has a leader
+ * @param recovery the fingerprint of the recovery. The lists do not apply to any other history, such as one that an operator has restored.
+ * @param lists the member lists, with the leader's own list last. The other lists are present only until that leader is known to be
+ *     established. Empty once the recovery has ended.
+ * @param usual the list from before the first {@code paddock recover}, or null if it is unknown. Release 1.2.0 ignores and drops it.
+ * @param cutoff null unless {@code paddock recover} has made this record. It matters only until the recovery has a leader.
  */
 public record RecordedVoters(int recovery, List<Ensemble> lists, Ensemble usual, RecoveryCutoff cutoff) {
 

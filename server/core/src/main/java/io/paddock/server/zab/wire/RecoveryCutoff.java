@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The loss that an operator has accepted with {@code paddock recover}: the writes after that zxid, up to that time. It is written as a comment in a
- * member list, which ZooKeeper and earlier releases skip.
+ * The data loss that an operator has accepted with {@code paddock recover}: the writes after {@code zxid}, up to {@code timeMs}. It is
+ * written as a comment in a member list, which ZooKeeper and earlier releases skip.
  *
  * @param zxid the end of the survivor's data
  * @param timeMs when the command ran
