@@ -92,9 +92,12 @@ final class CandidateRotation {
         } else if (kind == Candidacy.Kind.SUPPORTER) {
             // A supporter must vote for some candidate. Otherwise the voters would not count it as present, and would
             // never end this round.
-            return held.leader() != roundCandidate.getAsLong() && (offered.leader() == roundCandidate.getAsLong() || isBetter);
+            return held.leader() != roundCandidate.getAsLong()
+                    && (offered.leader() == roundCandidate.getAsLong() || isBetter);
         }
-        return offered.leader() == roundCandidate.getAsLong() && held.leader() != offered.leader() && !held.isAheadOf(offered);
+        return offered.leader() == roundCandidate.getAsLong()
+                && held.leader() != offered.leader()
+                && !held.isAheadOf(offered);
     }
 
     private boolean hasQuorum(Quorums quorums, long nowMs) {

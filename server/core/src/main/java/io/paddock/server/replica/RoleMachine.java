@@ -168,7 +168,8 @@ final class RoleMachine {
         if (outcome instanceof ElectionOutcome.Elected elected) {
             onElected(elected);
         } else if (outcome instanceof ElectionOutcome.BeginsAnew newEnsemble) {
-            String without = newEnsemble.unheard().isEmpty() ? "" : ", and " + newEnsemble.unheard() + " do not respond";
+            String without =
+                    newEnsemble.unheard().isEmpty() ? "" : ", and " + newEnsemble.unheard() + " do not respond";
             history.begin(world);
             lookAgain("starting a new ensemble: no other voter has data either" + without);
         } else if (hasNewMembers) {

@@ -21,7 +21,8 @@ record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOption
     /** This server can check only its own local sessions. It trusts the other servers to check theirs. */
     private boolean isLocal(long id) {
         boolean localSessionsEnabled = options.newSessions() != SessionScope.GLOBAL;
-        return localSessionsEnabled && (locals.contains(id) || locals.isUpgrading(id) || !SessionIds.isOf(options.serverId(), id));
+        return localSessionsEnabled
+                && (locals.contains(id) || locals.isUpgrading(id) || !SessionIds.isOf(options.serverId(), id));
     }
 
     @Override

@@ -118,7 +118,9 @@ public final class ProposalQuorums {
 
     private long leaderOf(Ensemble ensemble, Peer oldEntry, LongUnaryOperator mark) {
         Peer newEntry = ensemble.peer(self);
-        if (newEntry != null && newEntry.voter() && (oldEntry == null || newEntry.addresses().equals(oldEntry.addresses()))) {
+        if (newEntry != null
+                && newEntry.voter()
+                && (oldEntry == null || newEntry.addresses().equals(oldEntry.addresses()))) {
             return self;
         }
         return ensemble.voters().stream()
