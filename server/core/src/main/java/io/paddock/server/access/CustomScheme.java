@@ -3,12 +3,15 @@ package io.paddock.server.access;
 import io.paddock.common.AuthId;
 import java.util.List;
 
-/** The ACL rules of a custom provider's scheme. They never call the provider, because event loops and the replica thread apply them. */
+/**
+ * The ACL rules for the scheme of a custom provider. These rules never call the provider, because they run on the event loops and the
+ * replica thread.
+ */
 public record CustomScheme(String name) implements Scheme {
 
     private static final int ID_LENGTH_MAX = 1024;
 
-    /** A control character could forge a line or a field of the audit log. */
+    /** Returns true if the ID is acceptable. Control characters are rejected, because they could forge a line or a field in the audit log. */
     public static boolean isId(String id) {
         return id != null
                 && !id.isEmpty()

@@ -11,72 +11,75 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * The identities of a connection that has many, without duplicates. A client sends all its credentials again whenever
- * it connects, and each waiting request keeps the list as it was when the request arrived. So a list with one more
- * identity shares the array of its predecessor, and is created in constant time.
+ * A duplicate-free list of identities, for a connection that has many of them. A client sends all its credentials again whenever it
+ * connects, and each waiting request keeps the list as it was when the request arrived. So a list with one more identity shares the array
+ * of its predecessor, and is created in constant time.
  *
  * <p>Immutable: no array element below a list's size is ever written again.
  */
 public final class IdentityList extends AbstractList<AuthId> implements RandomAccess {
 
-    /** Fewer are copied. */
+    /** Lists shorter than this are copied instead of sharing an array. */
     private static final int SHARED_FROM = 16;
 
     private final AuthId[] identities;
     private final int size;
     private final long bytes;
 
-    /** Where each stands in the longest list that was made from the same beginning. Guarded by itself, with the array beyond that. */
-    private final Map<AuthId, Integer> places;
+    /**
+     * Maps each identity to its index in the longest list that shares this map. The map's monitor guards the map and all appends to the
+     * array.
+     */
+    private final Map<AuthId, Integer> indexes;
 
-    private IdentityList(AuthId[] identities, int size, long bytes, Map<AuthId, Integer> places) {
+    private IdentityList(AuthId[] identities, int size, long bytes, Map<AuthId, Integer> indexes) {
         this.identities = identities;
         this.size = size;
         this.bytes = bytes;
-        this.places = places;
+        this.indexes = indexes;
     }
 
-    /** The same list if it has that identity. */
-    static List<AuthId> with(List<AuthId> who, AuthId added) {
-        if (who.contains(added)) {
-            return who;
+    /** Returns the list with the identity appended, or the same list if it already contains the identity. */
+    static List<AuthId> with(List<AuthId> list, AuthId added) {
+        if (list.contains(added)) {
+            return list;
         }
-        IdentityList longer = who instanceof IdentityList shared ? shared.tryExtend(added) : null;
+        IdentityList longer = list instanceof IdentityList shared ? shared.tryExtend(added) : null;
         if (longer != null) {
             return longer;
         }
-        AuthId[] all = who.toArray(new AuthId[who.size() + 1]);
-        all[who.size()] = added;
+        AuthId[] all = list.toArray(new AuthId[list.size() + 1]);
+        all[list.size()] = added;
         if (all.length < SHARED_FROM) {
             return List.of(all);
         }
-        Map<AuthId, Integer> places = new HashMap<>();
+        Map<AuthId, Integer> indexes = new HashMap<>();
         for (int i = 0; i < all.length; i++) {
-            places.put(all[i], i);
+            indexes.put(all[i], i);
         }
-        return new IdentityList(all, all.length, bytes(who) + bytes(added), places);
+        return new IdentityList(all, all.length, bytes(list) + bytes(added), indexes);
     }
 
-    /** Null if another list was made of this one already. */
+    /** Returns a list with the identity appended, or null if this list has already been extended. */
     private IdentityList tryExtend(AuthId added) {
-        synchronized (places) {
-            if (places.size() != size) {
+        synchronized (indexes) {
+            if (indexes.size() != size) {
                 return null;
             }
             AuthId[] all = size < identities.length ? identities : Arrays.copyOf(identities, 2 * size);
             all[size] = added;
-            places.put(added, size);
-            return new IdentityList(all, size + 1, bytes + bytes(added), places);
+            indexes.put(added, size);
+            return new IdentityList(all, size + 1, bytes + bytes(added), indexes);
         }
     }
 
-    /** What they take in a packet between servers. */
-    public static long bytes(List<AuthId> who) {
-        if (who instanceof IdentityList shared) {
+    /** Returns the encoded size of the identities in a packet between servers. */
+    public static long bytes(List<AuthId> list) {
+        if (list instanceof IdentityList shared) {
             return shared.bytes;
         }
         long sum = 0;
-        for (AuthId identity : who) {
+        for (AuthId identity : list) {
             sum += bytes(identity);
         }
         return sum;
@@ -88,8 +91,8 @@ public final class IdentityList extends AbstractList<AuthId> implements RandomAc
 
     @Override
     public boolean contains(Object identity) {
-        synchronized (places) {
-            return places.getOrDefault(identity, size) < size;
+        synchronized (indexes) {
+            return indexes.getOrDefault(identity, size) < size;
         }
     }
 
