@@ -6,14 +6,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
- * Bounds the memory that all event loops use for one purpose. No method blocks: a caller that must wait is called back, in the order of arrival.
+ * Bounds the memory that all event loops use for one purpose. No method blocks: a caller that must wait is called back, in the order of
+ * arrival.
  *
- * <p>A ticket is granted while the bytes in use are below the limit. The limit is therefore exceeded by one ticket at most, and a ticket of any
- * size is granted in the end. Thread-safe.
+ * <p>A ticket is granted while the bytes in use are below the limit. The limit is therefore exceeded by one ticket at most, and a ticket of
+ * any size is eventually granted. Thread-safe.
  */
 public final class ByteSemaphore {
 
-    /** A claim on some bytes. Its owner must {@linkplain #release release} it, granted or not. */
+    /** A request for a number of bytes. The owner must {@linkplain #release release} the ticket whether or not it was granted. */
     static final class Ticket {
         private final long bytes;
         private final Runnable onGranted;
@@ -62,7 +63,7 @@ public final class ByteSemaphore {
         return ticket;
     }
 
-    /** Takes the bytes if that needs no wait. The caller returns them with {@link #add}. */
+    /** Acquires the bytes if they are available without waiting. The caller must return them with {@link #add}. */
     boolean tryAcquire(long bytes) {
         State before = state.getAndUpdate(
                 now -> now.usedBytes < bytesMax ? new State(now.usedBytes + bytes, now.waiting) : now);
@@ -80,7 +81,7 @@ public final class ByteSemaphore {
         });
     }
 
-    /** Counts bytes that are already in use, or returns bytes if the number is negative. */
+    /** Counts bytes that are already in use, or releases bytes if the number is negative. */
     void add(long bytes) {
         change(now -> new State(now.usedBytes + bytes, now.waiting));
     }

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The estimated heap of the connections and watches of all event loops, and its limit. Each loop reports its part and enforces the limit on its own
- * connections. Thread-safe.
+ * Tracks the estimated heap usage of the connections and watches of all event loops against a limit. Each loop reports its part and
+ * enforces the limit on its own connections. Thread-safe.
  */
 public final class ClientMemory {
 
@@ -32,12 +32,12 @@ public final class ClientMemory {
     private final AtomicBoolean warned = new AtomicBoolean();
     private final AtomicBoolean evictionRequested = new AtomicBoolean();
 
-    /** By the hash of the session id. A collision only costs the server one more attempt to restore the watches. */
+    /** Indexed by the hash of the session ID. A collision only costs the server one more attempt to restore the watches. */
     private final AtomicReferenceArray<Eviction> evictions = new AtomicReferenceArray<>(1024);
 
     /**
      * @param limitBytes may change at any time
-     * @param overdraftBytes what open connections may keep above a limit that has fallen
+     * @param overdraftBytes how far open connections may exceed the limit after it has dropped
      */
     public ClientMemory(LongSupplier limitBytes, long overdraftBytes) {
         this.limitBytes = limitBytes;
@@ -58,7 +58,10 @@ public final class ClientMemory {
 
         private Part() {}
 
-        /** Replaces the previous report. The state is the watches, and all else that clients add to their connections. */
+        /**
+         * Replaces the previous report. Both values are in bytes. The state consists of watches and everything else that clients add to
+         * their connections.
+         */
         public void report(long connections, long state) {
             if (connections != reportedConnectionBytes || state != reportedStateBytes) {
                 connectionBytes.addAndGet(connections - reportedConnectionBytes);
@@ -68,7 +71,7 @@ public final class ClientMemory {
             }
         }
 
-        /** The state of the loop's largest connection. */
+        /** Returns the state size in bytes of this loop's largest connection. */
         public long largest() {
             return largestBytes;
         }
@@ -97,12 +100,12 @@ public final class ClientMemory {
         return connectionBytes.get() + stateBytes.get() + sessionlessBytes.get();
     }
 
-    /** Sockets that have not asked for a session. They get only memory that is free, so {@link #exceeds} ignores them. */
+    /** Accounts for sockets that have not requested a session. They may use only free memory, so {@link #exceeds} ignores them. */
     public void addSessionless(long bytes) {
         sessionlessBytes.addAndGet(bytes);
     }
 
-    /** Returns true if the sessions, with these further bytes, use more than this percentage of the limit. */
+    /** Returns true if the memory of the sessions plus {@code furtherBytes} exceeds the given percentage of the limit. */
     public boolean exceeds(int percent, long furtherBytes) {
         return connectionBytes.get() + stateBytes.get() + furtherBytes > limitBytes() / 100 * percent;
     }
@@ -112,12 +115,12 @@ public final class ClientMemory {
         return exceeds(100, -overdraftBytes);
     }
 
-    /** Returns true if the connections themselves take more than their watches and identities. */
+    /** Returns true if the connections themselves use more memory than their watches and identities. */
     public boolean isMostlyConnections() {
         return connectionBytes.get() > stateBytes.get();
     }
 
-    /** The state of the server's largest connection. */
+    /** Returns the state size in bytes of the server's largest connection. */
     public long largest() {
         long largest = 0;
         for (Part part : parts.get()) {
@@ -126,12 +129,12 @@ public final class ClientMemory {
         return largest;
     }
 
-    /** Returns true for one caller each time the use rises above 80 %. */
+    /** Returns true for exactly one caller each time the usage rises above 80 % of the limit. */
     public boolean takeWarning() {
         return exceeds(WARNING_PERCENT, 0) && !warned.getAndSet(true);
     }
 
-    /** The use is well below the limit. */
+    /** Called when the usage is well below the limit. Re-enables the warning and cancels any eviction request. */
     public void onRelaxed() {
         warned.set(false);
         evictionRequested.set(false);
@@ -146,7 +149,7 @@ public final class ClientMemory {
         return evictionRequested.getAndSet(false);
     }
 
-    /** The session has lost its connection, because these bytes did not fit. */
+    /** Records that the session's connection was closed because it needed this many bytes and they did not fit. */
     public void onEvicted(long sessionId, long bytes, long nowMs) {
         evictions.set(slotOf(sessionId), new Eviction(sessionId, bytes, nowMs + EVICTION_MS));
     }

@@ -3,27 +3,31 @@ package io.paddock.server.flow;
 import io.paddock.common.protocol.TrackedXid;
 
 /**
- * One connection's account with {@link FlowControl}: its read quota, its outstanding requests and its queued output. Only this class switches the
- * reading of the connection on and off.
+ * One connection's account with {@link FlowControl}: its read quota, its outstanding requests and its queued output. Only this class turns
+ * reading from the connection on and off. Reading stops in the first three of these states:
  *
  * <ul>
- *   <li><em>Paused:</em> not read, because too many requests are outstanding, or its {@link WriteWindow} is full.
- *   <li><em>Suspended:</em> not read, because the session is opening, authenticating or closing.
- *   <li><em>Waiting for memory:</em> not read, because the requests of all connections use too much memory.
- *   <li><em>Blocked:</em> its reads wait for its client or for outbound memory. A blocked connection is still read until it is paused.
+ *   <li><em>Paused:</em> too many requests are outstanding, or the connection's {@link WriteWindow} is full.
+ *   <li><em>Suspended:</em> the session is opening, authenticating or closing.
+ *   <li><em>Waiting for memory:</em> the requests of all connections use too much memory.
+ *   <li><em>Blocked:</em> read requests wait for a slow client or for outbound memory. The loop keeps reading from the socket until the
+ *       connection is paused.
  * </ul>
  *
  * <p>Owned by the event loop.
  */
 public final class Credit {
 
-    /** A request weighs one more for each this many bytes, so the default limit of 1,000 admits 16 MB instead of 1 GB. */
+    /**
+     * The request size that adds 1 to a request's weight. Requests count by weight, so the default limit of 1,000 admits 16 MB instead of 1
+     * GB.
+     */
     public static final int BYTES_PER_WEIGHT = 16 << 10;
 
     /** Bounds the requests that have no weight, such as pings. */
     private static final int WEIGHTLESS_MAX = 4096;
 
-    /** This much is read while the socket is full, so that the server still receives the client's pings. */
+    /** The number of bytes that are read while the socket's send buffer is full, so that the server still receives the client's pings. */
     private static final int READ_WHILE_FULL_BYTES = 64 << 10;
 
     private final FlowControl flow;
@@ -35,7 +39,7 @@ public final class Credit {
     private int outstanding;
     private int weight;
 
-    /** Requests that have passed the throttle and are neither in flight nor answered. */
+    /** The number of requests that have passed the throttle, but are not in flight and have no response yet. */
     private int waiting;
 
     private long largeBytes;
@@ -43,10 +47,10 @@ public final class Credit {
     private boolean blocked;
     private boolean paused;
 
-    /** The state of the session allows no further request. */
+    /** True while the state of the session allows no further requests. */
     private boolean suspended;
 
-    /** What the transport was last told. */
+    /** The value last passed to {@link Transport#wantFrames}. */
     private boolean framesWanted = true;
 
     Credit(FlowControl flow, Transport transport, OutboundAccount outbound) {
@@ -80,8 +84,8 @@ public final class Credit {
     }
 
     /**
-     * A long frame has begun to arrive. If there is no memory for the rest, the connection is not read. The transport calls this method again after
-     * {@code onMemory}, which may run on any thread.
+     * Called when a long frame starts to arrive. If there is no memory for the rest of the frame, reading stops. The transport calls this
+     * method again after {@code onMemory}, which may run on any thread.
      */
     public void reserveBuffer(int frameBytes, Runnable onMemory) {
         if (framesWanted || memory.isWaiting()) {
@@ -94,7 +98,7 @@ public final class Credit {
         return memory.tryReserveHeap(frameBytes, onMemory);
     }
 
-    /** The transport has delivered the frame for which it has reserved memory. */
+    /** Called when the transport has delivered the frame for which it reserved memory. */
     public void onFrameDelivered() {
         memory.releaseTickets();
     }
@@ -103,7 +107,7 @@ public final class Credit {
         return memory.isWaiting();
     }
 
-    /** The transport has offered all frames that have arrived. */
+    /** Called when the transport has offered all frames that have arrived. */
     public void endOfRead() {
         quota.endOfRead();
     }
@@ -113,7 +117,7 @@ public final class Credit {
         return quota.tryResume(framesWanted);
     }
 
-    /** The client has disconnected. Returns true if frames were waiting for the quota; the transport should offer them now. */
+    /** Called when the client has disconnected. Returns true if frames were waiting for the quota; the transport should offer them now. */
     public boolean liftQuota() {
         boolean hadWaitingFrames = quota.hasWaitingFrames();
         quota.lift();
@@ -157,7 +161,7 @@ public final class Credit {
         add(-1, -weigh(xid, frameBytes), 0);
     }
 
-    /** Charges the heap of a request, or releases it if the number is negative. */
+    /** Charges the heap usage of a request to this connection, or releases it if the number is negative. */
     public void addRequestBytes(long bytes) {
         memory.add(bytes);
     }
@@ -190,7 +194,7 @@ public final class Credit {
         }
     }
 
-    /** No outstanding request will be answered. Queued output stays on the account until {@link #onOutputGone}. */
+    /** Releases all outstanding requests, which will get no response. Queued output remains charged until {@link #onOutputGone}. */
     public void releaseRequests() {
         paused = false;
         flow.paused(blocked).remove(this);
@@ -220,7 +224,7 @@ public final class Credit {
         outbound.onFlushed(bytes, socketWasFull);
     }
 
-    /** The socket has become writable, or is closed. */
+    /** Called when the socket has become writable or has closed. */
     public void onOutputGone() {
         bytesReadWhileFull = 0;
         outbound.release();
@@ -244,7 +248,7 @@ public final class Credit {
         flow.add(requests, requestWeight, waitingRequests, blocked);
     }
 
-    /** A connection without weighted requests may always send one. */
+    /** Returns true if reading must pause. The loop's limit does not apply to a connection that has no weighted request outstanding. */
     private boolean isOverLimit() {
         return outstanding - weight >= WEIGHTLESS_MAX
                 || memory.isWindowFull()

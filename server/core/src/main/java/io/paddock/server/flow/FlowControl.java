@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Decides for the connections of one event loop whether they are read or paused (server semantics, section 12; decision 0032). It keeps the loop's
- * totals; each connection's part is in its {@link Credit}.
+ * Applies backpressure to the connections of one event loop (server semantics, section 12; decision 0032). This class tracks the loop's
+ * totals, and each connection's {@link Credit} tracks that connection's part.
  *
- * <p>Requests of blocked connections count only against blocked connections. Otherwise one stuck client would leave every other client a single
- * request at a time.
+ * <p>Requests of blocked connections count only against blocked connections. Otherwise one stuck client would limit every other client to a
+ * single request at a time.
  *
  * <p>Owned by the event loop.
  */
 public final class FlowControl {
 
-    /** The requests that busy connections share in one iteration: some tens of milliseconds of work. */
+    /** The number of requests that all busy connections share in one loop iteration. This is a few tens of milliseconds of work. */
     static final int ITERATION_REQUESTS = 16_384;
 
-    /** With fewer requests per read, system calls would be most of the work. */
+    /** The minimum share of one connection. With fewer requests per read, system calls would be most of the work. */
     static final int READER_REQUESTS_MIN = 16;
 
     private static final int ITERATION_BYTES = 16 << 20;
@@ -33,7 +33,7 @@ public final class FlowControl {
     /** The loop borrows at least this many requests at a time, so that loops seldom contend for the pool. */
     private static final int LOAN_REQUESTS = 64;
 
-    /** The loop reports the memory of its requests in steps of this size, for the same reason. */
+    /** The loop reports the memory of its requests in steps of this size, to reduce contention on the shared counter. */
     private static final int REPORT_BYTES = 16 << 10;
 
     private final FlowLimits limits;
@@ -51,19 +51,19 @@ public final class FlowControl {
     private int borrowed;
     private int admitted;
 
-    /** Connections with frames left over for the next iteration. */
+    /** The number of connections with frames left over for the next iteration. */
     private int scheduledReaders;
 
-    /** Connections that have delivered new frames in this iteration. */
+    /** The number of connections that have delivered new frames in this iteration. */
     private int arrivedReaders;
 
-    /** Connections that are not read because their next frame waits for memory. */
+    /** The number of connections that have stopped reading because their next frame waits for memory. */
     private int readersWithoutMemory;
 
     private long requestBytes;
     private long reportedRequestBytes;
 
-    /** Reserved for huge responses, until the next flush. */
+    /** The bytes reserved for huge responses until the next flush. */
     private long responseBytes;
 
     private boolean stopped;
@@ -84,12 +84,15 @@ public final class FlowControl {
         holds.accept(reason);
     }
 
-    /** Requests that have no response yet. */
+    /** Returns the number of requests that have no response yet. */
     public int outstanding() {
         return outstanding;
     }
 
-    /** What the request throttle limits: the writes at the replica, and the waiting requests of connections that are not blocked. */
+    /**
+     * Returns the count that the request throttle limits: writes submitted to the replica, plus waiting requests of connections that are
+     * not blocked.
+     */
     public int admitted() {
         return admitted;
     }
@@ -114,12 +117,15 @@ public final class FlowControl {
         return reserved;
     }
 
-    /** Returns true if one client may be sent megabytes that its socket cannot accept. */
+    /** Returns true if there is enough memory to queue megabytes for one client whose socket is full. */
     public boolean hasSpareOutboundMemory() {
         return limits.outbound().hasSpareMemory();
     }
 
-    /** The size of one socket read, and the most that is read ahead of the quota. The rest stays in the socket, where TCP slows the client. */
+    /**
+     * Returns the size of one socket read, which also bounds how far the loop reads ahead of the quota. The rest stays in the socket, so
+     * TCP slows the client down.
+     */
     public int readBytes() {
         int each = ITERATION_BYTES / (1 + scheduledReaders + arrivedReaders + readersWithoutMemory + paused.size());
         return Math.max(READ_BYTES_MIN, Math.min(READ_BYTES_MAX, each));
@@ -129,7 +135,7 @@ public final class FlowControl {
         arrivedReaders = 0;
     }
 
-    /** Resumes the paused connections that are within the limit again, and returns unused loans. */
+    /** Resumes the paused connections that are within the limit again, and returns unused borrowed requests to the shared pool. */
     public void afterFlush() {
         if (responseBytes > 0) {
             memory().responses().add(-responseBytes);
@@ -148,7 +154,7 @@ public final class FlowControl {
         }
     }
 
-    /** The server is stopping: no connection resumes from now on. */
+    /** Called when the server is stopping. No connection resumes reading afterwards. */
     public void stop() {
         stopped = true;
     }
@@ -157,7 +163,7 @@ public final class FlowControl {
         return stopped;
     }
 
-    /** The loop borrows nothing for blocked connections. */
+    /** Returns true if the outstanding requests exceed the limit. The loop never borrows from the shared pool for blocked connections. */
     boolean isOverLimit(boolean forBlocked) {
         return forBlocked ? activeWeight + blockedWeight > limits.outstandingMax() : !isWithinLimit();
     }
@@ -172,7 +178,7 @@ public final class FlowControl {
         return loan >= lacking;
     }
 
-    /** The read quota of one connection. It falls to 1 when many connections are paused. */
+    /** Returns the read quota of one connection. The quota drops to 1 when many connections are paused. */
     int requestsPerReader() {
         int share = Math.max(READER_REQUESTS_MIN, ITERATION_REQUESTS / (1 + scheduledReaders + arrivedReaders));
         long excess = paused.isEmpty() ? share : EXCESS_FACTOR * limits.outstandingMax() / paused.size();

@@ -1,6 +1,9 @@
 package io.paddock.server.flow;
 
-/** The reasons for which an event loop delays a request on purpose. Each has a metric. The request throttle has ZooKeeper's metrics instead. */
+/**
+ * The reasons for which an event loop delays a request on purpose. Each has a metric. Delays by the request throttle are counted in
+ * ZooKeeper's throttle metrics instead.
+ */
 public enum Hold {
     /** The client's address or identity has exceeded its requests per second. */
     RATE_LIMIT,
@@ -16,7 +19,10 @@ public enum Hold {
     SLOW_CLIENT,
     /** A large read waits because the responses queued for all clients use too much memory. */
     OUTPUT_MEMORY,
-    /** All output of a connection waits, because the server may be cut off and the session could expire while its client still trusts it. */
+    /**
+     * All output of a connection waits, because the server may be partitioned and the session could expire while its client considers it
+     * valid.
+     */
     UNCONFIRMED_SESSION,
     /** Reads wait until the loop has sent a backlog of watch events. */
     EVENT_BACKLOG,

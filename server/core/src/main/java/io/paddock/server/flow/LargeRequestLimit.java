@@ -9,7 +9,7 @@ public final class LargeRequestLimit {
     private volatile int thresholdBytes = Integer.MAX_VALUE;
     private volatile long bytesMax = Long.MAX_VALUE;
 
-    /** Applies to later requests. Until the first call, no request is large. */
+    /** Sets the limits for later requests. Until the first call, no request counts as large. */
     public void set(int thresholdBytes, long bytesMax) {
         this.thresholdBytes = thresholdBytes;
         this.bytesMax = bytesMax;

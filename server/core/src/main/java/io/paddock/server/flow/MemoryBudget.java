@@ -4,10 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Divides the server's memory into shares. A share is a limit that its user enforces; nothing is allocated in advance.
+ * Divides the server's memory into shares. A share is only a limit, which the component that uses it enforces. Nothing is allocated in
+ * advance.
  *
- * <p>{@link #treeBytes} is the heap that remains when all reserved shares are full at the same time. The other shares are not reserved: they use heap
- * that the tree and the reserved shares leave free.
+ * <p>{@link #treeBytes} is the heap that remains when all reserved shares are full at the same time. The other shares are not reserved:
+ * they use heap that the tree and the reserved shares leave free.
  *
  * @param heapBytes the JVM's heap limit
  * @param directBytes the JVM's direct memory limit; a value above the heap limit counts as the heap limit
@@ -17,13 +18,13 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     private static final long MIB = 1 << 20;
 
-    /** Twice the largest data that is allowed by default. */
+    /** Twice the default maximum size of a znode's data. */
     public static final int LOOP_BUFFER_BYTES_MAX = 2 << 20;
 
     /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
     private static final long EVENT_LOOP_BYTES = 7 * MIB;
 
-    /** The server's own objects, the regions that the collector needs, and the one request by which each share can be exceeded. */
+    /** Covers the server's own objects, the regions that the garbage collector needs, and the one request by which each share can be exceeded. */
     private static final long BASE_BYTES = 12 * MIB;
 
     public MemoryBudget {
@@ -45,7 +46,10 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.max(learnerQueueBytes(), heapBytes / 4);
     }
 
-    /** Transactions kept for a DIFF. At the limit the oldest are dropped. Half a learner queue at most, so that a learner can be sent all of them. */
+    /**
+     * Transactions kept for a DIFF. At the limit the oldest are dropped. The share is at most half a learner queue, so that all of them can
+     * be sent to a learner.
+     */
     public long commitLogBytes() {
         return Math.min(learnerQueueBytes() / 2, heapBytes / 8);
     }
@@ -55,7 +59,10 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(64 * MIB, heapBytes / 32);
     }
 
-    /** Proposals that wait for a quorum, which are part of each learner queue. At the limit the leader delays writes. 16 MiB pass 160 MB/s if a commit takes 100 ms. */
+    /**
+     * Proposals that wait for a quorum. They are part of each learner queue. At the limit the leader delays writes. 16 MiB allow 160 MB/s
+     * if a commit takes 100 ms.
+     */
     public long uncommittedBytes() {
         return Math.min(16 * MIB, heapBytes / 16);
     }
@@ -70,23 +77,32 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 16;
     }
 
-    /** Replaced znodes that a running snapshot may always keep. Without this share, a server with a full heap would finish no snapshot. */
+    /**
+     * The heap that a running snapshot may always use for old versions of changed znodes. Without this share, a server with a full heap
+     * could never finish a snapshot.
+     */
     public long snapshotCopyBytes() {
         return heapBytes / 16;
     }
 
     /** Cached lists of children, for each event loop. At the limit the cache drops the least recently used list. */
     public int listingCacheBytes() {
-        // The minimum holds a list of 1 MB, the most that clients accept by default, from a heap of 256 MB on.
+        // With a heap of at least 256 MB, the minimum fits a list of 1 MB, the most that clients accept by default.
         return (int) Math.max(Math.min(4 * MIB, heapBytes / 256), longResponseBytes() / eventLoops);
     }
 
-    /** The output buffers that one event loop keeps, because allocating them costs more than sending them. It keeps half as much for input. */
+    /**
+     * The output buffers that one event loop retains for reuse, because allocating a buffer costs more than sending it. The loop retains
+     * half as much for input.
+     */
     public int loopBufferBytes() {
         return (int) Math.max(64 << 10, Math.min(LOOP_BUFFER_BYTES_MAX, heapBytes / 64 / eventLoops));
     }
 
-    /** Responses that event loops borrow together, so that writes can pass reads. At the limit writes wait. Less than one client's outbound share. */
+    /**
+     * A pool that all event loops borrow from for the responses of deferred reads, so that writes can overtake reads. At the limit writes
+     * wait. The pool is smaller than one client's outbound share.
+     */
     public int deferredReadBytes() {
         return longResponseBytes() / 2;
     }
@@ -96,8 +112,9 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * The default limit on the tree. At the limit the leader refuses requests that grow it. A further 1/32 of the limit is the reserve for ephemeral
-     * znodes. Event loops count with 1/16 of the heap at most, because many loops seldom have all their buffers full at once.
+     * The default limit on the tree. At the limit the leader refuses requests that grow it. A further 1/32 of the limit is the reserve for
+     * ephemeral znodes. At most 1/16 of the heap is reserved for event loops, because many loops seldom have all their buffers full at
+     * once.
      */
     public long treeBytes() {
         long loopBytes = deferredReadBytes() + eventLoops * (listingCacheBytes() + EVENT_LOOP_BYTES);
@@ -113,27 +130,28 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     // Heap that the tree leaves free.
 
     /**
-     * The longest request that the server takes beside a tree of that size, whatever {@code jute.maxbuffer} allows. Two consecutive requests and
-     * their transactions make up to 8 copies, each of which needs contiguous heap. Every share holds such a request, or may be exceeded by one.
+     * The longest request that the server accepts when the tree has the given size, regardless of {@code jute.maxbuffer}. Two consecutive
+     * requests and their transactions need up to 8 copies, each in contiguous heap. Every share either has space for such a request or may
+     * be exceeded by one request.
      */
     public int largestRequestBytes(long usedTreeBytes) {
         long ofHeap = Math.min(heapBytes / 12, (heapBytes - Math.min(usedTreeBytes, treeBytes())) / 10);
         return (int) Math.min(1000 * MIB, Math.max(MIB, Math.min(ofHeap, directBytes / 4)));
     }
 
-    /** The default limit on the ephemerals of one session. They are deleted by one transaction, which takes about 700 bytes of heap for each. */
+    /** The default limit on the ephemerals of one session. One transaction deletes them all, and needs about 700 bytes of heap per znode. */
     public long ephemeralsPerSession() {
         return treeBytes() / 2048;
     }
 
-    /** Watches and connections beside a tree of that size. */
+    /** The limit for watches and connections when the tree has the given size. */
     public long clientStateBytes(long usedTreeBytes) {
         return clientStateBytes() + Math.max(0, treeBytes() - usedTreeBytes) / 4 * 3;
     }
 
     /**
-     * What open connections may keep above {@link #clientStateBytes(long)} when the tree grows, so that one application's leak does not disconnect
-     * the others. It is not reserved: it uses heap that {@link #catchUpQueueBytes} leaves free unless a learner is far behind.
+     * How far open connections may exceed {@link #clientStateBytes(long)} when the tree grows, so that one application's leak does not
+     * disconnect the others. It is not reserved: it uses heap that {@link #catchUpQueueBytes} leaves free unless a learner is far behind.
      */
     public long clientOverdraftBytes() {
         return heapBytes / 16;
@@ -157,25 +175,29 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 32;
     }
 
-    /** One list of children beside a tree of that size. The list is built on the heap and then copied. Above the limit the request fails. */
+    /**
+     * The limit for one list of children when the tree has the given size. The list is built on the heap and then copied. Above the limit
+     * the request fails.
+     */
     public int responseBytes(long usedTreeBytes) {
         long ofHeap = Math.max(heapBytes / 12, (heapBytes - usedTreeBytes) / 4);
         return (int) Math.min(1024 * MIB, Math.min(ofHeap, directBytes / 2));
     }
 
     /**
-     * Committed transactions that wait for the disk (decision 0031). At the limit a learner leaves the quorum; a leader delays writes from half of
-     * it. The minimum holds one burst of a leader, whose large transactions count up to twice.
+     * Committed transactions that wait for the disk (decision 0031). At the limit a learner leaves the quorum; a leader starts delaying
+     * writes at half the limit. The minimum has space for one burst from a leader, in which a large transaction can count up to twice its
+     * size.
      *
-     * @param usedBytes of all trees and their snapshot copies
+     * @param usedBytes the heap usage of all trees and their snapshot copies
      */
     public long diskBacklogBytes(long usedBytes) {
         return Math.max(3 * uncommittedBytes(), (heapBytes - usedBytes) / 2);
     }
 
     /**
-     * The heap that a DIFF from the log may take on a learner. Above the limit the leader sends a snapshot. The leader assumes that the learner's
-     * heap equals its own. A learner applies a DIFF in one step and sends nothing meanwhile, hence the 1 GiB.
+     * The heap that a DIFF from the log may take on a learner. Above the limit the leader sends a snapshot. The leader assumes that the
+     * learner's heap equals its own. A learner applies a DIFF in one step and sends nothing meanwhile, so the limit is capped at 1 GiB.
      */
     public long logDiffBytes(long treeBytes) {
         return Math.min(1024 * MIB, Math.min(heapBytes / 8, (heapBytes - treeBytes) / 4));
@@ -191,12 +213,15 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(64 * MIB, heapBytes / 128);
     }
 
-    /** What an access policy observes; unused without one. At the limit the observations are incomplete. */
+    /** The observations of an access policy; unused without a policy. At the limit the observations become incomplete. */
     public long accessObservationBytes() {
         return Math.min(32 * MIB, heapBytes / 128);
     }
 
-    /** A search of the logs, or a rebuilt subtree. Its text can take as much again. At the limit a page ends early, and a rebuild fails. */
+    /**
+     * A search of the transaction logs, or a rebuilt subtree. Formatting the result as text can use the same amount again. At the limit a
+     * page of results ends early, and a rebuild fails.
+     */
     public long historyBytes() {
         return Math.min(256 * MIB, heapBytes / 32);
     }
@@ -206,22 +231,31 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 3;
     }
 
-    /** The tree plus the replaced znodes that a snapshot keeps. Above the limit, and above {@link #snapshotCopyBytes}, the snapshot is abandoned. */
+    /**
+     * The tree plus the old znode versions that a snapshot retains. The snapshot is abandoned when both this limit and
+     * {@link #snapshotCopyBytes} are exceeded.
+     */
     public long treeAndSnapshotBytes() {
         return treeAndTransferBytes() + (catchUpQueueBytes() - commitLogBytes()) / 2;
     }
 
-    /** The same for a snapshot that is sent to a learner, whose {@linkplain #catchUpQueueBytes queue} holds the new values meanwhile. */
+    /**
+     * Like {@link #treeAndSnapshotBytes}, for a snapshot that is sent to a learner. The learner's {@linkplain #catchUpQueueBytes queue}
+     * holds the new values meanwhile.
+     */
     public long treeAndTransferBytes() {
         return treeBytes() + snapshotCopyBytes();
     }
 
-    /** A snapshot that keeps more replaced znodes than this stops yielding to client requests. */
+    /** A snapshot that retains more than this many bytes of old znode versions stops yielding to client requests. */
     public long pacedSnapshotBytes() {
         return heapBytes / 32;
     }
 
-    /** With a larger tree, a learner spools the leader's snapshot to disk: a full tree and the new proposals might not fit beside it. */
+    /**
+     * If its tree is larger than this, a learner spools the leader's snapshot to disk, because a second tree and the new proposals might
+     * not fit into the heap.
+     */
     public long secondTreeBytes() {
         return heapBytes / 16 * 3;
     }
@@ -231,7 +265,10 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 8;
     }
 
-    /** The sessions or ACLs of a snapshot. More would not fit, so a reader treats a greater count as corruption. */
+    /**
+     * The maximum number of sessions or ACLs in a snapshot. More would not fit into the heap, so a reader treats a greater count as
+     * corruption.
+     */
     public long snapshotEntries() {
         return heapBytes / 128;
     }
@@ -261,12 +298,15 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return inputBytes() / 5;
     }
 
-    /** Chunks in flight to observers, once for snapshots and once for DIFFs from the log. At the limit further observers wait. */
+    /**
+     * Chunks in flight to observers, with separate limits of this size for snapshots and for DIFFs from the log. At the limit further
+     * observers wait.
+     */
     public long observerSyncBytes() {
         return directBytes / 8;
     }
 
-    /** The direct memory that the shares take when all are full. */
+    /** The direct memory that the shares use when all are full. */
     public long directPeakBytes() {
         return 2 * outboundBytes() + 2 * observerSyncBytes() + (keepsInputInHeap() ? 0 : inputBytes());
     }

@@ -28,7 +28,10 @@ final class OutboundAccount {
         this.nanos = nanos;
     }
 
-    /** A client that had received all earlier output may be sent any amount: only output after a full socket is backlog. */
+    /**
+     * Accounts for flushed output. Only output that is sent to an already full socket counts as backlog, so a client that has received all
+     * earlier output may be sent any amount.
+     */
     void onFlushed(long bytes, boolean socketWasFull) {
         if (aborted || transport.isWritable()) {
             return;

@@ -36,8 +36,8 @@ public final class OutboundLimit {
     }
 
     /**
-     * Records a change of one connection's backlog. Returns the reason to close the connection, or null. A client that is only slower than a burst may
-     * exceed its own limit while the total is below half of its limit.
+     * Records a change of one connection's backlog. Returns the reason to close the connection, or null. A client that is still reading,
+     * but cannot keep up with a burst, may exceed its own limit while the total backlog is below half of the total limit.
      */
     String changeBacklog(long bytesBefore, long bytesNow, boolean stuck) {
         long total = backlog.addAndGet(bytesNow - bytesBefore);
@@ -57,12 +57,15 @@ public final class OutboundLimit {
         queued.addAndGet(bytes);
     }
 
-    /** The bound is twice that of the backlog, so that a backlog alone seldom delays a read. */
+    /**
+     * Returns true while the queued bytes are within twice the backlog limit. The bound is doubled so that a backlog alone seldom delays a
+     * read.
+     */
     boolean allowsLargeResponse() {
         return queued.get() <= 2 * totalBytesMax;
     }
 
-    /** Returns true while the total is far below the point where connections are closed. */
+    /** Returns true while the queued bytes are far below the level at which connections are closed. */
     boolean hasSpareMemory() {
         return queued.get() <= totalBytesMax / 4;
     }

@@ -3,10 +3,10 @@ package io.paddock.server.flow;
 /** Limits the frames that one connection delivers in one iteration of its event loop (decision 0032). Owned by that loop. */
 final class ReadQuota {
 
-    /** Applies to a single busy client too, because other clients may become busy at any time. */
+    /** The maximum number of frames per iteration. It applies to a single busy client too, because other clients may become busy at any time. */
     static final int FRAMES_MAX = 256;
 
-    /** A frame counts as one more request for each this many bytes. */
+    /** Each full multiple of this size in a frame counts as one additional request. */
     static final int BYTES_PER_REQUEST = 1 << 10;
 
     private enum State {

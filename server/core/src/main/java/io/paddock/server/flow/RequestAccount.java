@@ -11,25 +11,28 @@ final class RequestAccount {
     /** A connection may always have this much in flight, so a client with a few small requests never waits for other clients' large ones. */
     static final int FREE_BYTES = 16 << 10;
 
-    /** Pings and most reads. They never wait, because the limit on outstanding requests bounds them. */
+    /** The maximum size of pings and most reads. Such frames never wait, because the limit on outstanding requests bounds them. */
     private static final int SHORT_FRAME_BYTES = 128;
 
-    /** A multi of tiny operations takes this many times its frame. The ticket for a frame assumes that, until the frame is decoded. */
+    /**
+     * A decoded multi of tiny operations uses this many times the size of its frame. A frame's ticket assumes this worst case until the
+     * frame is decoded.
+     */
     private static final int DECODED_FACTOR = 8;
 
     private final FlowControl flow;
     private final WriteWindow window = new WriteWindow();
     private long heldBytes;
 
-    /** Both belong to the next frame, and are null if it has needed none. */
+    /** The tickets for receiving and decoding the next frame. Each is null if the frame has not needed it. */
     private Ticket receiving;
 
     private Ticket decoding;
 
-    /** The periodic checks since {@link #receiving} was granted. */
+    /** The number of periodic checks since {@link #receiving} was granted. */
     private int receivingChecks;
 
-    /** The transport has been refused, and has not asked again with success. */
+    /** True from the time the transport is refused memory until a retry succeeds. */
     private boolean waiting;
 
     RequestAccount(FlowControl flow) {
@@ -55,7 +58,10 @@ final class RequestAccount {
         window.onAnswered(writeBytes, heldBytes + writeBytes, latencyNanos, zxid);
     }
 
-    /** Call periodically. A frame that arrives slowly lets the waiting frames go first, and queues again with its next bytes. */
+    /**
+     * Call periodically. If a frame arrives slowly while memory is short, its ticket is released so that waiting frames go first. The frame
+     * requests a new ticket when more of its bytes arrive.
+     */
     void checkReceiving() {
         boolean isArriving = receiving != null && receiving.isGranted() && !waiting && decoding == null;
         if (isArriving && ++receivingChecks > 1 && flow.memory().frames().isFull()) {
@@ -86,7 +92,7 @@ final class RequestAccount {
                         && flow.memory().requests().isFull());
     }
 
-    /** The next frame is decoded or dropped. */
+    /** Called when the next frame has been decoded or dropped. */
     void releaseTickets() {
         setWaiting(false);
         if (receiving != null) {

@@ -1,6 +1,6 @@
 package io.paddock.server.flow;
 
-/** What flow control observes and switches on one client's socket. Called by the event loop that owns the socket. */
+/** The operations on one client's socket that flow control needs. Called by the event loop that owns the socket. */
 public interface Transport {
 
     /** The approximate memory of a queued write, in addition to its bytes. */
@@ -9,13 +9,13 @@ public interface Transport {
     /** Returns false while the socket is full. The transport reports to its shard when the socket becomes writable again. */
     boolean isWritable();
 
-    /** The memory of the output that the socket has not accepted yet. */
+    /** Returns the memory used by output that the socket has not accepted yet. */
     long queuedBytes();
 
     /** Returns true if the client has received some of the output that was queued at the previous call. */
     boolean madeProgress();
 
-    /** Starts or stops reading. A socket then asks {@link Credit#wantsBytes}, and may still deliver frames that have already arrived. */
+    /** Starts or stops reading. The socket then consults {@link Credit#wantsBytes}, and may still deliver frames that have already arrived. */
     void wantFrames(boolean wanted);
 
     /** Asks for a call of {@link Credit#tryResumeReading} after the event loop has polled its sockets. */

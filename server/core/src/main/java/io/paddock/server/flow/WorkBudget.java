@@ -1,17 +1,21 @@
 package io.paddock.server.flow;
 
 /**
- * Bounds the reads that an event loop serves at once. The replica waits while the loop holds the tree lock, and the loop's sockets wait during a
- * burst. Both therefore end after a number of requests, response bytes or steps. A step is one visited znode, watch or change.
+ * Bounds the reads that an event loop serves at once. The replica waits while the loop holds the tree lock, and the loop's sockets wait
+ * during a burst. So lock holds and bursts both end after a number of requests, response bytes or steps. A step is one visited znode, watch
+ * or change.
  *
  * <p>Owned by the event loop.
  */
 public final class WorkBudget {
 
-    /** About 100 microseconds of work. */
+    /** The maximum number of requests per lock hold, which is about 100 microseconds of work. */
     private static final int HOLD_REQUESTS = 256;
 
-    /** Responses of this size are sent while they are still in the processor's cache. */
+    /**
+     * The maximum response bytes per lock hold. This is small enough that the responses are sent while they are still in the processor's
+     * cache.
+     */
     private static final int HOLD_BYTES = 256 << 10;
 
     public static final int HOLD_STEPS = 4096;

@@ -11,9 +11,9 @@ package io.paddock.server.flow;
  */
 public final class WriteBatcher {
 
-    /** What the batcher remembers about one connection. */
+    /** The batcher's state for one connection. */
     public static final class Client {
-        /** All requests are answered, the last one was a write, and no request has arrived since. */
+        /** True if all requests have responses, the last request was a write, and no request has arrived since. */
         private boolean idle;
 
         private long idleSinceNanos;
@@ -32,7 +32,7 @@ public final class WriteBatcher {
 
     static final long WAIT_NANOS_MAX = 1_000_000;
 
-    /** A new round begins when the batcher stops expecting the missing clients. */
+    /** A new round begins when the batcher gives up waiting for the expected clients. */
     private long round = 1;
 
     private int expectedClients;
@@ -41,7 +41,7 @@ public final class WriteBatcher {
     private boolean waiting;
     private long waitingSinceNanos;
 
-    /** The client's last outstanding request was a write and is answered now. */
+    /** Called when the client's last outstanding request, a write, has received its response. */
     public void onIdle(Client client, long nowNanos) {
         lastResponseNanos = nowNanos;
         client.idle = true;
@@ -85,7 +85,7 @@ public final class WriteBatcher {
         return waiting;
     }
 
-    /** The caller has submitted its writes, possibly without asking. */
+    /** Called when the caller has submitted its writes, with or without calling {@link #shouldWait} first. */
     public void onSubmitted() {
         waiting = false;
     }
@@ -94,7 +94,7 @@ public final class WriteBatcher {
         return waiting;
     }
 
-    /** When to call {@link #shouldWait} again; 0 if no write waits. */
+    /** Returns when to call {@link #shouldWait} again, or 0 if no write is waiting. */
     public long deadlineNanos() {
         return waiting ? (lastRequestNanos + GAP_NANOS) | 1 : 0;
     }

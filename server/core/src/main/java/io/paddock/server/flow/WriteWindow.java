@@ -1,20 +1,22 @@
 package io.paddock.server.flow;
 
 /**
- * The bytes that one connection may have in flight. All writes of an ensemble pass through one queue, so other clients wait for these bytes.
+ * Limits the bytes that one connection may have in flight. All writes of an ensemble pass through one queue, so other clients wait for
+ * these bytes.
  *
- * <p>A fixed size would either be too long a queue on a slow disk, or too little to fill a high-latency network. So the window follows the latency of
- * the connection's writes, as delay-based congestion control does: it grows while they take less than a target, and shrinks while they take longer.
- * Until another session has written, the window only grows, because a long queue then delays nobody and gives larger batches.
+ * <p>A fixed window would either cause a long queue on a slow disk, or be too small to saturate a high-latency network. So the window
+ * follows the latency of the connection's writes, as delay-based congestion control does: it grows while the latency is below a target, and
+ * shrinks while it is above. Until another session has written, the window only grows, because a long queue then delays nobody and gives
+ * larger batches.
  *
  * <p>Owned by the event loop.
  */
 final class WriteWindow {
 
-    /** Two writes of 1 MB, or some thousands of small ones. */
+    /** Enough for two writes of 1 MB, or a few thousand small writes. */
     static final long BYTES_MIN = 1 << 20;
 
-    /** The target is this time plus 125 % of the fastest write. Such a queue keeps the disk and the network busy. */
+    /** The target latency is this time plus 125 % of the lowest latency seen. A queue of this length keeps the disk and the network busy. */
     private static final long QUEUE_NANOS = 5_000_000;
 
     private long bytes = BYTES_MIN;
