@@ -4,7 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import java.util.Locale;
 
-/** What a client does with a path. The admin command {@code access} shows and accepts these names in lower case. */
+/** An operation of a client on a path. The admin command {@code access} shows and accepts these names in lower case. */
 public enum Action {
     EXISTS(Grants.STAT),
     READ(Grants.DATA),
@@ -22,7 +22,7 @@ public enum Action {
     EVENT(Grants.STAT),
     /** Restores a watch after a reconnect, possibly before authenticating. Without a grant the watch waits, and no request fails. */
     RESTORE_WATCH(Grants.STAT),
-    /** Connects. Only the list of networks decides this. */
+    /** Connects to the server. Only the policy's list of networks restricts this action. */
     CONNECT(0),
     /** Runs a command that lists the paths of all clients, such as {@code dump}. The path is the root. */
     LIST_PATHS(Acl.READ),
@@ -35,7 +35,10 @@ public enum Action {
         this.permissions = permissions;
     }
 
-    /** Returns null if the request as a whole needs no grant. This switch must have no default, so that a new operation needs a rule to compile. */
+    /**
+     * Returns the action of a request, or null if the request as a whole needs no grant. The switch must have no default, so that a new
+     * operation does not compile without a rule.
+     */
     public static Action of(OpCode op) {
         return switch (op) {
             case EXISTS, CHECK, CHECK_NOT_EXISTS, CHECK_STAT -> EXISTS;
@@ -54,7 +57,7 @@ public enum Action {
             case MULTI, MULTI_READ, SET_WATCHES, SET_WATCHES2 -> null;
             // Each path in the response is checked.
             case GET_EPHEMERALS, GET_WRITE_RESULT -> null;
-            // These show no znode.
+            // These operations reveal nothing about any znode.
             case SYNC, PING, AUTH, SASL, WHO_AM_I, CREATE_SESSION, CLOSE_SESSION, NOTIFICATION, ERROR -> null;
         };
     }

@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What a policy allows one connection. A decision walks one trie per matching identity, whatever the number of rules. Immutable. */
+/**
+ * The permissions that a policy grants to one connection. A decision walks one trie per matching identity, regardless of the number of
+ * rules. Immutable.
+ */
 public final class Grants {
-    // Permissions that follow from the written ones. Their bits continue those of Acl.
+    // Permissions that are derived from those in the policy file. Their bits follow the bits of Acl.
     /** May learn whether the znode exists, and its stat. */
     static final int STAT = 32;
     /** May read the data, but not necessarily list the children. */
@@ -31,7 +34,7 @@ public final class Grants {
     private static final Path INVALID = Path.of("?");
     private static final PathNode PUBLIC = publicPaths();
 
-    /** For a super user, and wherever no policy is enforced. */
+    /** Allows everything. Used for a super user, and wherever no policy is enforced. */
     public static final Grants ALL = new Grants(null);
 
     /** Null in {@link #ALL}. */
@@ -41,7 +44,7 @@ public final class Grants {
         this.tries = tries;
     }
 
-    /** Client libraries read these paths by themselves. */
+    /** Returns the paths that every client may read, because client libraries read them automatically. */
     private static PathNode publicPaths() {
         PathNode root = new PathNode();
         Stream.of(
@@ -111,7 +114,7 @@ public final class Grants {
         return allows(action, path, false);
     }
 
-    /** Decides a request, or one part of a batch. */
+    /** Returns true if the request, or the part of a multi or multiRead, is allowed. */
     public boolean allows(ClientRequest op) {
         Action action = isUnrestricted() ? null : Action.of(op.op());
         return action == null || allows(action, pathOf(op), isSequential(op));
@@ -125,7 +128,7 @@ public final class Grants {
         return allows(type == WatchEventType.NODE_CHILDREN_CHANGED ? Action.LIST : Action.EVENT, path);
     }
 
-    /** Whether a response may name a znode that the session has created. The session may have had other grants then. */
+    /** Returns true if a response may contain the path of a znode that the session created, possibly under different grants. */
     public boolean showsCreated(Path path) {
         return allows(Action.CREATE, path) || allows(Action.EXISTS, path);
     }
@@ -138,8 +141,8 @@ public final class Grants {
     }
 
     /**
-     * Whether a write without a grant may get the response of a write that changes nothing. Applications create the ancestors of their subtrees, try
-     * to delete them, and expect NodeExists or NotEmpty.
+     * Returns true if this write, although it lacks a grant, may get the response of a write that changes nothing. Applications create the
+     * ancestors of their subtrees, try to delete them, and expect NodeExists or NotEmpty.
      */
     public boolean tolerates(ClientRequest op) {
         if (op instanceof Create) {
@@ -152,7 +155,10 @@ public final class Grants {
         return (permissions(path, false) & ANCESTOR) != 0;
     }
 
-    /** Whether an event without a grant only comes from a recursive watch above the grants. A client that watches there cannot expect it. */
+    /**
+     * Returns true if an event that lacks a grant comes from a recursive watch on an ancestor of a granted path. A client that watches such
+     * an ancestor cannot expect these events.
+     */
     public boolean isForeignEvent(Path path, Path watched) {
         return !watched.equals(path) && isAboveAGrant(watched);
     }
@@ -165,7 +171,10 @@ public final class Grants {
         return op instanceof Reconfig ? CONFIGURATION : Objects.requireNonNullElse(op.path(), INVALID);
     }
 
-    /** A sequential create of {@code /app} makes a sibling of {@code /app}. Another leader could take unknown flags for sequential ones. */
+    /**
+     * A sequential create of {@code /app} creates a sibling of {@code /app}. Unknown flags count as sequential, because a leader of another
+     * version could interpret them that way.
+     */
     static boolean isSequential(ClientRequest op) {
         return op instanceof Create create
                 && (create.mode() == null || create.mode().isSequential());

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Counts which clients did what on which paths, in bounded memory. A path that is too deep, or has too many siblings, counts as "below" its nearest
- * recorded ancestor. As the memory fills, new paths are cut shorter, so that the last bytes go to new clients and top-level znodes.
+ * Counts the actions of each client by path, in bounded memory. A path that is too deep, or has too many siblings, counts as "below" its
+ * nearest recorded ancestor. As the memory fills, new paths are truncated earlier, so that the remaining memory goes to new clients and
+ * top-level znodes.
  *
  * <p>Owned by its {@link PolicyGuard}.
  */
 public final class Observations {
-    /** With {@code below}, the row stands for descendants of the path that have no row of their own. */
+    /** If {@code below} is true, the row represents the descendants of the path that have no row of their own. */
     public record Row(List<String> identities, String path, boolean below, List<Action> actions, long count) {
         /** Adds another row of the same client and path. */
         public Row plus(Row other) {
@@ -26,14 +27,14 @@ public final class Observations {
         }
     }
 
-    /** It is {@code incomplete} if a client or a top-level znode is missing, or if a path was cut for lack of memory. */
+    /** A table is {@code incomplete} if a client or a top-level znode is missing, or if a path was truncated for lack of memory. */
     public record Table(List<Row> rows, boolean incomplete) {}
 
     private static final int DEPTH_MAX = 4;
     private static final int TOP_LEVEL_MAX = 1024;
     private static final int CHILDREN_MAX = 32;
     private static final int PATH_BYTES_MAX = 512;
-    /** The heap of a node or a string, without its text. */
+    /** The heap size of a node or a string, excluding its text. */
     private static final int ENTRY_BYTES = 112;
 
     private final Map<List<String>, PathNode> clients = new LinkedHashMap<>();
@@ -79,7 +80,7 @@ public final class Observations {
                     break;
                 }
                 child = node.addChild(path.utf8(), slash + 1, end);
-                bytes += ENTRY_BYTES + end; // A report has the whole path.
+                bytes += ENTRY_BYTES + end; // A report contains the whole path.
             }
             node = child;
             slash = end;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A node in a trie of path components. A lookup takes a range of a path's bytes, and allocates nothing. The bits are permissions in a {@link Policy},
- * and actions in {@link Observations}. Owned by the owner of the trie.
+ * A node in a trie of path components. A lookup takes a range of a path's bytes, and allocates nothing. The bits are permissions in a
+ * {@link Policy}, and actions in {@link Observations}. Accessed by the thread that owns the trie.
  */
 final class PathNode {
     private static final PathNode[] NO_CHILDREN = new PathNode[1];
@@ -43,7 +43,7 @@ final class PathNode {
         return sequential ? path.lastSlash() : path.length();
     }
 
-    /** Whether a walk that has stopped at this index has reached the znode itself. */
+    /** Returns true if a walk that stopped at this index has reached the znode itself. */
     static boolean isReached(Path path, boolean sequential, int index) {
         return !sequential && (index == path.length() || path.isRoot());
     }

@@ -29,7 +29,10 @@ public final class Policy {
 
     private static final int FINGERPRINT_BYTES = 6;
 
-    /** Any client can claim thousands of digest identities, and each new one repeats the comparison with all rules on the event loop. */
+    /**
+     * Limits the identities that are matched. Any client can claim thousands of digest identities, and each new identity makes the event
+     * loop match all rules again.
+     */
     private static final int IDENTITIES_MAX = 100;
 
     private final boolean enforced;
@@ -98,7 +101,7 @@ public final class Policy {
         return audited;
     }
 
-    /** Names the lines that load, but probably do not match what their author meant. */
+    /** Returns warnings about lines that are valid, but probably do not match what their author intended. */
     public List<String> warnings() {
         return warnings;
     }
@@ -112,7 +115,7 @@ public final class Policy {
         return enforced ? "enforce" : "audit";
     }
 
-    /** Covers the grants, the networks and the audited identities, but not their order, the mode, or the layout of the file. */
+    /** Returns a hash of the grants, the networks and the audited identities. It ignores their order, the mode and the layout of the file. */
     public String fingerprint() {
         return fingerprint;
     }
@@ -121,12 +124,12 @@ public final class Policy {
         return rules;
     }
 
-    /** Whether the list of networks, if there is one, has the address among these identities. Ignores the mode. */
+    /** Returns true if the policy lists no networks, or if the address among these identities is in a listed network. Ignores the mode. */
     public boolean admits(List<AuthId> identities) {
         return networks.isEmpty() || networks.stream().anyMatch(network -> schemes.names(network, identities));
     }
 
-    /** Ignores the mode. Compares each identity of the policy, so a connection keeps the result. */
+    /** Returns the grants of these identities, ignoring the mode. This compares every identity in the policy, so connections cache the result. */
     public Grants grantsOf(List<AuthId> identities) {
         if (Identities.isSuper(identities)) {
             return Grants.ALL;

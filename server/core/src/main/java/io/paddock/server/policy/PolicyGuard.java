@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Applies the server's current policy for one event loop, and observes its clients. It outlives the loop's shards. Owned by that loop. */
+/**
+ * Applies the server's current policy for one event loop, and records what the loop's clients do. The guard outlives the loop's shards.
+ * Owned by that loop.
+ */
 public final class PolicyGuard {
     /** Counts and logs what the policy refuses, or would refuse in audit mode. */
     public interface Listener {
@@ -21,11 +24,11 @@ public final class PolicyGuard {
     }
 
     /**
-     * What a guard has observed.
+     * The observations of a guard.
      *
-     * @param used all attempts of audited clients since the start, except the console's
-     * @param refused the attempts whose answers the current grants have changed, or would have changed
-     * @param filtered the clients whose answers lack only what concerns others: events of a recursive watch, or metrics
+     * @param used all attempts of audited clients since the server started, except those of the console
+     * @param refused the attempts whose responses the current grants changed, or would have changed
+     * @param filtered the clients whose responses lack only information about other clients: events of a recursive watch, or metrics
      * @param started the clients that were audited from the first request of a session
      */
     public record Report(
@@ -34,7 +37,7 @@ public final class PolicyGuard {
             Observations.Table filtered,
             List<List<String>> started) {}
 
-    /** The table of filtered answers has no paths, so it gets this fraction of another table's memory. */
+    /** The table of filtered responses has no paths, so its memory is the size of a normal table divided by this number. */
     private static final int FILTERED_DIVISOR = 8;
 
     private static final int NAMES_MAX = 8;
@@ -46,7 +49,7 @@ public final class PolicyGuard {
     private final Listener listener;
     private final long tableBytesMax;
     private final Observations used;
-    /** Has only clients of {@link #used}, which bounds it. */
+    /** Contains only clients that are also in {@link #used}, which bounds its size. */
     private final Set<List<String>> started = new LinkedHashSet<>();
 
     private Observations refused;
@@ -79,12 +82,12 @@ public final class PolicyGuard {
         return current;
     }
 
-    /** For a client other than the console. */
+    /** Returns the subject of a client other than the console. */
     public Subject subject(Subject known, List<AuthId> identities) {
         return subject(known, identities, false);
     }
 
-    /** Returns {@code known}, which may be null, if it is still valid. */
+    /** Returns {@code known} if it is still valid, or else a new subject. {@code known} may be null. */
     @SuppressWarnings("ReferenceEquality") // A connection keeps its list until it authenticates.
     public Subject subject(Subject known, List<AuthId> identities, boolean isConsole) {
         Policy current = policy();
@@ -106,7 +109,7 @@ public final class PolicyGuard {
         return names;
     }
 
-    /** Records a request, or one part of a batch. Returns false if it must not be executed. */
+    /** Records a request, or one part of a multi or multiRead. Returns false if it must not be executed. */
     public boolean check(Subject client, ClientRequest op) {
         Action action = Action.of(op.op());
         if (action == null) {
@@ -120,13 +123,13 @@ public final class PolicyGuard {
         return allowed || !client.isEnforced;
     }
 
-    /** The same for an action that is no request. */
+    /** Records an action that is not a request. Returns false if it must not be executed. */
     public boolean check(Subject client, Action action, Path path) {
         recordUse(client, action, path, false);
         return client.grants.allows(action, path) || passesWithoutGrant(client, action, path);
     }
 
-    /** {@code watched} is the deepest path whose watch has caused the event. */
+    /** Returns true if the event may be sent. {@code watched} is the deepest path whose watch caused the event. */
     public boolean checkEvent(Subject client, WatchEventType type, Path path, Path watched) {
         if (client.grants.allowsEvent(type, path)) {
             return true;
@@ -138,12 +141,15 @@ public final class PolicyGuard {
         return !client.isEnforced;
     }
 
-    /** An answer lacks, or would lack, only what concerns other clients. */
+    /** Records that a response lacks, or would lack under enforcement, only information about other clients. */
     public void onFiltered(Subject client, Action action) {
         filtered.record(filtered.trieOf(client.names), action, Path.ROOT, false);
     }
 
-    /** An audited client has got an answer that would differ under enforcement, for lack of this action's grant. */
+    /**
+     * Records that an audited client received a response that would differ under enforcement, because the client has no grant for this
+     * action.
+     */
     public void onAnswerWouldChange(Subject client, Action action, Path path) {
         recordRefusal(client, action, path, false);
     }
@@ -162,7 +168,7 @@ public final class PolicyGuard {
         return policy().admits(identities) || passesWithoutGrant(subject(null, identities), Action.CONNECT, Path.ROOT);
     }
 
-    /** Only its result shows whether a {@linkplain Grants#tolerates tolerated} write needed a grant. Call this if it did. */
+    /** Call if the result of a {@linkplain Grants#tolerates tolerated} write shows that the write needed a grant. This is not known earlier. */
     public void onGrantNeeded(Subject client, ClientRequest op) {
         if (!client.grants.allows(op) && client.grants.tolerates(op)) {
             recordRefusal(client, Action.of(op.op()), Grants.pathOf(op), false);
@@ -189,13 +195,13 @@ public final class PolicyGuard {
     }
 
     public Report report() {
-        policy(); // An idle loop has not seen the last reload.
+        policy(); // An idle loop may have missed the last reload.
         return new Report(used.table(), refused.table(), filtered.table(), List.copyOf(started));
     }
 
     /**
-     * Reports the ephemeral znodes of these sessions as creates. An application that was started earlier may send nothing but pings, and creates them
-     * again at its next start. Any thread.
+     * Reports the ephemeral znodes of these sessions as creates. An application that was started earlier may send nothing but pings, but it
+     * creates its ephemerals again when it restarts. Any thread may call this method.
      */
     public static Report reportEphemerals(
             Map<Long, Subject> owners, Map<Long, ? extends Collection<String>> ephemerals, long bytesMax) {
@@ -218,7 +224,7 @@ public final class PolicyGuard {
                 List.of());
     }
 
-    /** A count stands for requests, and a guard may have counted the create already. */
+    /** Returns the table with all counts set to 0. The counts refer to requests, and a guard may have counted the create already. */
     private static Observations.Table uncounted(Observations.Table table) {
         List<Observations.Row> rows = table.rows().stream()
                 .map(row -> new Observations.Row(row.identities(), row.path(), row.below(), row.actions(), 0))

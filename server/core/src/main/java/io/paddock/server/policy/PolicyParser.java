@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Reads the text of a policy file. An instance belongs to one call.
+ * Reads the text of a policy file. Each call of {@link #parse} uses its own instance.
  *
  * <pre>
  * mode enforce                       # or audit
@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  * end
  * </pre>
  *
- * The line {@code end} shows that the file is complete. Inside quotes, two quotes stand for one. A backslash has no special meaning, because the
- * subjects of certificates contain backslashes.
+ * The line {@code end} shows that the file is complete. Inside quotes, a doubled quote is a literal quote. A backslash has no special meaning,
+ * because the subjects of certificates contain backslashes.
  */
 public final class PolicyParser {
     private static final String LETTERS = "cdrwa";
@@ -239,7 +239,10 @@ public final class PolicyParser {
         }
     }
 
-    /** Such a line grants less than its author meant. It is no error, because a server that has started with the file must start again. */
+    /**
+     * Warns about a line that grants less than its author intended. This is not an error, because a server that once started with the file
+     * must be able to restart.
+     */
     private void warn(String cause) {
         warnings.add("line " + line + ": " + cause);
     }

@@ -5,7 +5,10 @@ import io.paddock.common.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A connection's identities under one policy. Authentication and reloads replace it. Owned by its {@link PolicyGuard}, but any thread may call its methods. */
+/**
+ * A connection's identities under one policy. Authentication or a policy reload creates a new subject. Owned by its {@link PolicyGuard},
+ * but any thread may call its methods.
+ */
 public final class Subject {
     final Policy policy;
     final List<AuthId> identities;
@@ -15,7 +18,7 @@ public final class Subject {
     final Grants grants;
     final boolean isEnforced;
     private final boolean isConsole;
-    /** The client's trie among the observations of use; null until it is needed. */
+    /** The client's trie in the observations of used paths; null until it is needed. */
     PathNode used;
 
     boolean isStartRecorded;
@@ -35,12 +38,15 @@ public final class Subject {
         this.initial = reloaded ? previous.initial : enforced();
     }
 
-    /** The grants that restrict the client, which in audit mode is nothing. */
+    /** Returns the grants that currently restrict the client. In audit mode these are {@link Grants#ALL}. */
     public Grants enforced() {
         return isEnforced ? grants : Grants.ALL;
     }
 
-    /** An {@code audit} line opens neither other networks nor the commands for the whole tree. */
+    /**
+     * Returns true if the policy is enforced for this action. An {@code audit} line does not exempt a client from the network list, or from
+     * the checks on commands that affect the whole tree.
+     */
     public boolean isEnforced(Action action) {
         boolean concernsServer = action == Action.CONNECT || action == Action.OPERATE || action == Action.LIST_PATHS;
         return concernsServer ? policy.isEnforced() : isEnforced;
@@ -66,7 +72,10 @@ public final class Subject {
         return !isEnforced && !grants.isUnrestricted();
     }
 
-    /** Whether a drafted policy should have grants for this client. What an operator does in the console is not what an application needs. */
+    /**
+     * Returns true if a draft policy should include grants for this client. The console is excluded, because an operator's actions do not
+     * show what an application needs.
+     */
     public boolean countsForDraft() {
         return isAudited() && !isConsole;
     }
@@ -75,7 +84,7 @@ public final class Subject {
         return names;
     }
 
-    /** Whether a reload lets the client read a subtree that the earlier subject's policy has denied to the same identities. */
+    /** Returns true if a reload lets the client read a subtree that the earlier subject's policy denied to the same identities. */
     public boolean readsMoreThanUnder(Subject earlier) {
         if (policy.equals(earlier.policy) || !earlier.policy.isEnforcedFor(identities)) {
             return false;
