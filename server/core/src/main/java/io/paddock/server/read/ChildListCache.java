@@ -9,20 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Caches the encoded child names of large znodes that clients list repeatedly, as all watchers do after each change.
- * Copying the names takes a tenth of the time of a walk over the children, and commits wait for that walk. A list is
- * cached on the second request for it, so a queue that changes between any two requests causes no extra work.
+ * Caches the encoded child names of large znodes that clients list repeatedly, as all watchers do after each change. Copying the names
+ * takes a tenth of the time of a walk over the children, and commits wait for that walk. A list is cached on the second request for it, so
+ * a queue that changes between any two requests causes no extra work.
  *
  * <p>The sorted groups of {@link ChildPages} share this cache and its limit.
  *
- * <p>For one tree, and for one thread at a time, which holds the tree lock.
+ * <p>Belongs to one tree. Used by one thread at a time, under the tree lock.
  */
 final class ChildListCache {
 
     static final int CHILDREN_MIN = 64;
     static final int LISTS_MAX = 1_024;
 
-    /** Shorter lists take a few milliseconds to encode. */
+    /** The minimum size of a list that is captured and encoded outside the tree lock. Shorter lists take only a few milliseconds to encode. */
     static final int CAPTURED_BYTES_MIN = 4 << 20;
 
     private static final long ALL = Long.MIN_VALUE;
@@ -34,7 +34,7 @@ final class ChildListCache {
      */
     private record Children(int count, long lastCzxid, int cversion) {}
 
-    /** @param czxid of a group, or {@link #ALL} for the list of all children */
+    /** @param czxid the czxid of a group, or {@link #ALL} for the list of all children */
     private record Key(int parent, long czxid) {}
 
     /** @param names null until the second request for the list */
@@ -51,23 +51,23 @@ final class ChildListCache {
     private final TreeView tree;
     private final long bytesMax;
 
-    /** The one that was used last stands last. */
+    /** In access order: the most recently used list is last. */
     private final Map<Key, Listing> byNode = new LinkedHashMap<>(16, 0.75f, true);
 
     private long bytes;
 
-    /** @param bytesMax of all lists together; 0 to keep none */
+    /** @param bytesMax the limit on the total size of the cached lists; 0 disables the cache */
     ChildListCache(TreeView tree, long bytesMax) {
         this.tree = tree;
         this.bytesMax = bytesMax;
     }
 
-    /** Returns true for a list that is too long for the cache and for the tree lock. */
+    /** Returns true if the znode's child list is too long to cache, and too long to encode under the tree lock. */
     boolean isCaptured(int node) {
         return tree.childrenBytes(node) > Math.max(CAPTURED_BYTES_MIN, bytesMax);
     }
 
-    /** As {@link #write(int, WireOutput)}, but passes a {@linkplain #isCaptured very long} list to {@code references}, unless that is null. */
+    /** Like {@link #write(int, WireOutput)}, but passes a {@linkplain #isCaptured very long} list to {@code references}, unless that is null. */
     void write(int node, WireOutput out, ResponseReferences references) {
         if (references != null && isCaptured(node)) {
             references.add(out.size(), tree.captureChildren(node));
@@ -76,7 +76,7 @@ final class ChildListCache {
         }
     }
 
-    /** As {@link Tree#writeChildren}. */
+    /** Writes the same bytes as {@link Tree#writeChildren}, from the cache if possible. */
     void write(int node, WireOutput out) {
         int count = tree.childCount(node);
         if (count < CHILDREN_MIN || bytesMax == 0) {
@@ -119,7 +119,7 @@ final class ChildListCache {
         }
     }
 
-    /** Of all that is kept. */
+    /** Returns the total size of the cached lists. */
     long bytes() {
         return bytes;
     }

@@ -12,12 +12,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes pages of children, ordered by czxid and then by name. The tree keeps the czxid order. The children that one multi has created, called a
- * group here, are sorted by name when a page reaches them.
+ * Encodes pages of children, ordered by czxid and then by name. The tree keeps the czxid order. The children that one multi has created,
+ * called a group here, are sorted by name when a page reaches them.
  *
  * <p>A cursor needs no state on the server. The hints and the cached groups only save time.
  *
- * <p>For one thread at a time, which holds the tree lock.
+ * <p>Used by one thread at a time, under the tree lock.
  */
 final class ChildPages {
 
@@ -29,7 +29,10 @@ final class ChildPages {
     private final ChildListCache cache;
     private final int namesBytesMax;
 
-    /** By the hash of a cursor: the child before the cursor's group. {@link ChildCursor#seek} checks a hint before it uses it. */
+    /**
+     * Indexed by the hash of a cursor. Each hint is the child before the cursor's group. {@link ChildCursor#seek} validates a hint before
+     * using it.
+     */
     private final int[] hints = new int[HINTS];
 
     ChildPages(TreeView tree, ChildListCache cache, int frameBytesMax) {
@@ -44,7 +47,7 @@ final class ChildPages {
         return BigEndian.int32(body, end - Integer.BYTES) == ChildrenPageReply.END;
     }
 
-    /** Estimates the encoded names of a page from their average length. */
+    /** Estimates the encoded size of a page's names from their average length. */
     long expectedBytes(int parent, GetChildrenPage request) {
         long all = tree.childrenBytes(parent);
         long average = all / Math.max(1, tree.childCount(parent)) + 1;
@@ -128,8 +131,8 @@ final class ChildPages {
     /**
      * The children of one parent that have the same czxid.
      *
-     * @param last the last of them in the tree's order
-     * @param pzxid the parent's, when the group was read
+     * @param last the group's last child in the tree's order
+     * @param pzxid the parent's pzxid when the group was read
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Group(int[] byName, int last, long pzxid) {}

@@ -15,10 +15,10 @@ import java.util.List;
 public final class DeferredRead {
 
     /**
-     * What the replica found when the tree had this zxid.
+     * The result of the replica's lookup, made when the tree was at this zxid.
      *
      * @param body null if the request needs no tree; several results may share the array
-     * @param growthBytes the part of the body that was not expected, to be returned by {@link DeferredReadLookup#release}
+     * @param growthBytes the amount by which the body exceeds its reservation; released by {@link DeferredReadLookup#release}
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Result(DeferredRead read, long zxid, ErrorCode err, byte[] body, long growthBytes) {}
@@ -30,7 +30,7 @@ public final class DeferredRead {
     private final int expectedBytes;
     private boolean claimed;
 
-    /** @param request null for a request that needs only its place in the history, such as a ping */
+    /** @param request null for a request that needs only a zxid, such as a ping */
     public DeferredRead(
             ClientRequest request, long sessionId, List<AuthId> identities, int expectedBytes, Grants grants) {
         this.grants = grants;
@@ -45,14 +45,14 @@ public final class DeferredRead {
         return expectedBytes;
     }
 
-    /** Returns the result of a request that the replica has not looked up. It has this error if it needs the tree. */
+    /** Returns the result of a request that the replica did not look up. The result has the given error if the request needs the tree. */
     public Result missed(long zxid, ErrorCode err) {
         return request == null
                 ? new Result(this, zxid, ErrorCode.OK, null, 0)
                 : new Result(this, zxid, err, new byte[0], 0);
     }
 
-    /** The event loop responds now, so the replica need not look the request up. */
+    /** Called when the event loop serves the request itself, so that the replica need not look it up. */
     public void claim() {
         claimed = true;
     }

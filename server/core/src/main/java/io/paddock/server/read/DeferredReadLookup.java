@@ -54,7 +54,7 @@ public final class DeferredReadLookup {
         return results;
     }
 
-    /** The event loop has sent or dropped this result. */
+    /** Called when the event loop has sent or dropped this result. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
     public void release(DeferredRead.Result result) {
         if (result.growthBytes() > 0) {
@@ -66,7 +66,7 @@ public final class DeferredReadLookup {
         if (read.request == null) {
             return new DeferredRead.Result(read, tree.lastZxid(), ErrorCode.OK, null, 0);
         }
-        // One znode may exceed what is left, but the thousand znodes of a multiRead may not.
+        // A single znode may exceed the remaining allowance, but a multiRead of a thousand znodes may not.
         long left = growthBytesMax - (foundGrowth - releasedGrowth);
         boolean mustFit = left < 0 || read.request instanceof MultiRead || read.request.usesKeeperExtension();
         if (mustFit && growth(read, nodes.expectedBytes(read.request)) > Math.max(0, left)) {

@@ -5,7 +5,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Whether a server offers ClickHouse Keeper's extensions.
  *
- * @param multiReadRequestBytesMax the longest multiRead request of a connection that has read a discovery path, if that is above {@code jute.maxbuffer}
- * @param leaderAcceptsWrites decides whether the writes are announced; any thread may ask
+ * @param multiReadRequestBytesMax the size limit for multiRead requests on a connection that has read a discovery path; applies only if it
+ *     exceeds {@code jute.maxbuffer}
+ * @param leaderAcceptsWrites decides whether the server advertises Keeper's write operations; any thread may call it
  */
 public record KeeperOptions(boolean enabled, int multiReadRequestBytesMax, BooleanSupplier leaderAcceptsWrites) {}

@@ -26,15 +26,18 @@ import java.util.function.IntConsumer;
 /**
  * Serves the lists and checks of ClickHouse Keeper's extensions, and the data of its discovery paths.
  *
- * <p>A list can visit many znodes and return few, so a request has a limit on visits as well as on bytes. A list that exceeds either fails with
- * BadArguments. For one thread at a time, which holds the tree lock or owns the image.
+ * <p>A list can visit many znodes and return few, so a request has a limit on visits as well as on bytes. A list that exceeds either fails
+ * with BadArguments. Used by one thread at a time, which must hold the tree lock or own the image.
  */
 final class KeeperReads {
 
-    /** One request may visit each znode once, and this many more. */
+    /** One request may visit as many znodes as the tree has, plus this number. */
     private static final int EXTRA_VISITS = 1 << 20;
 
-    /** Building a long path counts as several visits, because a list that fails leaves none of those bytes in the response. */
+    /**
+     * Building a long path counts as several visits. Otherwise a failed list would not be charged for that work, because its response
+     * contains no paths.
+     */
     private static final int PATH_BYTES_PER_VISIT = 128;
 
     private static final byte[] API_VERSION = {'2'};
@@ -46,7 +49,7 @@ final class KeeperReads {
     private final int listBytesMax;
     private final ChildCursor cursor;
 
-    /** By the present request. */
+    /** The number of znodes that the current request has visited. */
     private long visits;
 
     /** @param listBytesMax bounds a list with stats, data or descendants */
@@ -70,8 +73,9 @@ final class KeeperReads {
     }
 
     /**
-     * A tree that was copied from Keeper has the discovery paths as znodes. Returns what such a znode may announce: the features that both it and
-     * this server offer, in as many bytes as it has. Returns data of another form unchanged, because that belongs to an application.
+     * Returns the data to serve for a discovery path that exists as a real znode, as in a tree that was copied from Keeper. The result has
+     * the length of the stored data, and advertises only the features that both the stored data and this server offer. Data in any other
+     * format belongs to an application, and is returned unchanged.
      */
     byte[] limitStoredDiscovery(Path path, byte[] stored) {
         byte[] offered = discoveryData(path);
@@ -93,7 +97,7 @@ final class KeeperReads {
         return taken;
     }
 
-    /** The most znodes that the read visits. Visits none itself. */
+    /** Returns an upper bound on the znodes that the read visits, without visiting them. */
     long steps(ClientRequest read) {
         int node = tree.find(read.path());
         if (node != Tree.NONE && read instanceof ListRecursive) {
@@ -102,7 +106,10 @@ final class KeeperReads {
         return node != Tree.NONE && read instanceof FilteredList ? 1L + tree.childCount(node) : 1;
     }
 
-    /** Estimates what the list adds to a response, as if no znode were filtered out. Visits no more znodes than fit into a response. */
+    /**
+     * Estimates the bytes that the list adds to a response, assuming that no znode is filtered out. Visits no more znodes than fit into a
+     * response.
+     */
     long expectedBytes(ClientRequest read) {
         int node = tree.find(read.path());
         if (node != Tree.NONE && read instanceof ListRecursive list) {

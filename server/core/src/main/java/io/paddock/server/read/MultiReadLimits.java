@@ -51,7 +51,7 @@ public record MultiReadLimits(int opsMax, long contentBytesMax) {
         return spare;
     }
 
-    /** Stops above the limit. */
+    /** Returns the size of the child names as ZooKeeper counts it. Stops counting once the limit is exceeded. */
     private long countNames(TreeView tree, int parent) {
         ChildCursor cursor = tree.newChildCursor();
         long count = 0;

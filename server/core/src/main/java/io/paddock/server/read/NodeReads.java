@@ -31,18 +31,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Serves the reads of znodes, without setting watches. Used under the tree lock, by one event loop and by the replica, which never hold it together.
- * An instance {@linkplain #on on an image} belongs to the event loop, and needs no lock.
+ * Serves the reads of znodes, without setting watches. Used under the tree lock, by one event loop and by the replica, which never hold the
+ * lock at the same time. An instance {@linkplain #on on an image} belongs to the event loop, and needs no lock.
  */
 public final class NodeReads {
 
-    /** A generous size for a response without its data or child names, and for one ACL entry. */
+    /** An upper estimate for a response without its data or child names, and for one ACL entry. */
     public static final int PART_BYTES = 128;
 
-    /** Data of this size is sent from its znode without a copy. The next write of that znode then needs a new array. */
+    /** Data of at least this size is sent from its znode without a copy. The next write of that znode then needs a new array. */
     private static final int BY_REFERENCE_BYTES_MIN = 64 << 10;
 
-    /** Stands for any bytes that are not UTF-8. */
+    /** The character that a decoder substitutes for bytes that are not valid UTF-8. */
     private static final char REPLACEMENT = '\ufffd';
 
     /** A response above this size is large: it may not fit into a socket's buffer. */
@@ -50,7 +50,7 @@ public final class NodeReads {
 
     private static final int LARGE_CHILD_COUNT = 512;
 
-    /** A longer multiRead counts one step for each part, because counting exactly would take long itself. */
+    /** A multiRead with more parts counts as one step per part, because an exact count would itself take too long. */
     private static final int COUNTED_PARTS_MAX = 1_000;
 
     /** Keeper's flags take 2 or 3 bytes. Longer data at a discovery path belongs to an application. */
@@ -110,14 +110,14 @@ public final class NodeReads {
         this.keeper = new KeeperReads(tree, listings, acls, keeperOptions, multiReadBytesMax);
     }
 
-    /** Returns true for the reads that can be served from an image. Plain lists need none, because {@link ChildListCache} captures them. */
+    /** Returns true for the reads that can be served from an image. Plain lists need no image, because {@link ChildListCache} captures them. */
     public static boolean fitsImage(ClientRequest request) {
         return request instanceof MultiRead
                 || request instanceof ListRecursive
                 || (request instanceof FilteredList list && !KeeperReads.isPlain(list));
     }
 
-    /** Returns true if a read that {@link #fitsImage} may visit more znodes than this. Visits only those that the read names. */
+    /** Returns true if a read that {@link #fitsImage} may visit more than {@code max} znodes. Looks up only the paths in the request. */
     public boolean visitsMoreThan(int max, ClientRequest request) {
         List<ClientRequest> parts = partsOf(request);
         long visits = parts.size();
@@ -137,7 +137,7 @@ public final class NodeReads {
                 partsOf(request).stream().map(ClientRequest::path).toList());
     }
 
-    /** The result shares no mutable state with this instance, which the replica may use meanwhile. */
+    /** Returns an instance that reads from the image. It shares no mutable state with this instance, which the replica may use concurrently. */
     public NodeReads on(TreeView.Image image) {
         return new NodeReads(image, null, acls, frameBytesMax, multiReadBytesMax, multiReadLimits, 0, keeperOptions);
     }
@@ -146,7 +146,7 @@ public final class NodeReads {
         return request instanceof MultiRead multi ? multi.ops() : List.of(request);
     }
 
-    /** Includes sync, which is a read on a standalone server. */
+    /** Returns true if {@link #serve} supports the request. This includes sync, which is a read on a standalone server. */
     public static boolean serves(ClientRequest request) {
         return request instanceof GetData
                 || request instanceof Exists
@@ -200,7 +200,7 @@ public final class NodeReads {
         return pages.takeSteps() + keeper.takeVisits();
     }
 
-    /** Returns false for a page before the last one, which sets no watch. The body of the response ends at {@code end}. */
+    /** Returns false for any page but the last, because only the last page sets a watch. The body of the response ends at {@code end}. */
     public static boolean mayWatch(ClientRequest request, ErrorCode err, byte[] body, int end) {
         return !(request instanceof GetChildrenPage) || err != ErrorCode.OK || ChildPages.isLast(body, end);
     }
@@ -261,9 +261,10 @@ public final class NodeReads {
     }
 
     /**
-     * Writes the body of the response, which the caller discards if the result is an error. Returns null if a list of children or a multiRead response would exceed its limit.
+     * Writes the body of the response, which the caller discards if the result is an error. Returns null if a list of children or a
+     * multiRead response would exceed its limit.
      *
-     * @param references takes large data and very long lists in place of a copy in {@code out}; null to always copy
+     * @param references receives large data and very long lists, which are then not copied into {@code out}; null to always copy
      * @param bytesMax the limit; a multiRead has its own limit too
      */
     public ErrorCode serve(
@@ -338,7 +339,7 @@ public final class NodeReads {
         return dataLength > 0 && dataLength <= DISCOVERY_BYTES_MAX && KeeperFeature.isDiscoveryPath(path);
     }
 
-    /** For a path that the server answers without a znode. */
+    /** Writes the stat of a virtual path, which the server serves although no znode exists. */
     private static ErrorCode writeVirtualStat(byte[] data, WireOutput out) {
         new Stat(0, 0, 0, 0, 0, 0, 0, 0, data.length, 0, 0).write(out);
         return ErrorCode.OK;

@@ -22,7 +22,7 @@ public final class ResponseReferences {
             return bytes != null ? bytes.length() : children.length();
         }
 
-        /** Passes the bytes on, and closes the capture. */
+        /** Passes the bytes to the consumer, and closes the capture if there is one. */
         void drainTo(Consumer<Slice> pieces) {
             if (bytes != null) {
                 pieces.accept(bytes);
@@ -77,7 +77,10 @@ public final class ResponseReferences {
         }
     }
 
-    /** Replaces captured lists with their bytes. Output that waits may never be sent, and an open capture would keep replaced znodes in the heap. */
+    /**
+     * Replaces captured lists with their encoded bytes. Delayed output may never be sent, and an open capture would keep old znode versions
+     * in the heap.
+     */
     public void encodeCaptures() {
         if (isEmpty()) {
             return;
@@ -96,7 +99,10 @@ public final class ResponseReferences {
         references = encoded;
     }
 
-    /** Passes on the buffer's bytes with the parts in their places, and removes the parts. There must be a part. A piece is valid only during its call. */
+    /**
+     * Passes the buffer's bytes to the consumer with each part inserted at its offset, and removes the parts. Requires at least one part. A
+     * piece is valid only during the consumer's call.
+     */
     public void drain(WireOutput buffer, Consumer<Slice> pieces) {
         int passed = 0;
         for (Reference reference : references) {

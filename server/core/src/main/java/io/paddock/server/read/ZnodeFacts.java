@@ -7,12 +7,12 @@ import io.paddock.server.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@code paddock access} must know about a znode. No client request shows whether a znode is a container. */
+/** The properties of a znode that {@code paddock access} needs. No client request reveals whether a znode is a container. */
 public record ZnodeFacts(Path path, Lifetime lifetime, int children, boolean openAcl) {
     public enum Lifetime {
         MISSING,
         PERSISTENT,
-        /** A container or a TTL znode, which the leader deletes some time after its last child. */
+        /** A container or a TTL znode, which the leader deletes some time after its last child is deleted. */
         CONTAINER,
         EPHEMERAL
     }
