@@ -7,14 +7,14 @@ import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 
-/** Starts a {@link LeaderTransfer}, and follows it until this server has joined the successor. Owned by the replica thread. */
+/** Starts a {@link LeaderTransfer}, and tracks it until this server has joined the successor. Owned by the replica thread. */
 public final class Handover {
 
     /** The transfer may take {@link LeaderTransfer#TIMEOUT_MS}. The rest is for the successor to establish its epoch. */
     static final long TIMEOUT_MS = LeaderTransfer.TIMEOUT_MS + 2_000;
 
     /**
-     * How a hand-over has ended.
+     * The result of a hand-over.
      *
      * @param leader the new leader, or {@link Looking#NOBODY}
      * @param failure null if the hand-over has succeeded, or was not needed
@@ -53,7 +53,7 @@ public final class Handover {
         if (nowMs >= deadlineMs) {
             result = Result.TIMED_OUT; // The command has already reported its failure.
         } else if (beforeStop && !(role instanceof Leading leading && leading.canLeaveAfterTransfer())) {
-            result = Result.NOT_NEEDED; // The successor would lose its quorum with this server.
+            result = Result.NOT_NEEDED; // If this server stops, the successor has no quorum.
         } else if (leader == Looking.NOBODY) {
             result = Result.failed("this server has no leader");
         } else if (leader == requested) {
@@ -65,7 +65,7 @@ public final class Handover {
         }
     }
 
-    /** Call after that step and each later one. Returns null until the hand-over has ended. */
+    /** Call after the step that started the hand-over, and after each later step. Returns null until the hand-over has ended. */
     public Result afterStep(EnsembleRole role, long nowMs) {
         if (result == null) {
             result = resultIn(role);

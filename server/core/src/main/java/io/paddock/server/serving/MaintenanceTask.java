@@ -7,17 +7,17 @@ import io.paddock.server.zab.LeaderTransfer;
  * One planned stop, drain, shed or leadership transfer. It has up to two phases: a {@link Handover}, then a {@link GradualClose}.
  *
  * <p>The replica and the event loops do the work. The task has its own deadline for each phase, so that it ends even if they are stalled.
- * The caller starts one command, and then passes results and the time until {@link #isDone}. Owned by that caller.
+ * The caller starts one command, and then reports results and the current time until {@link #isDone} returns true. Owned by that caller.
  */
 public final class MaintenanceTask {
 
-    /** The server. No method waits for its result. */
+    /** The server operations that a task needs. No method waits for its result. */
     public interface Host {
 
         /** Runs the hand-over on the replica thread. Its result goes to {@link MaintenanceTask#onHandoverEnded}. */
         void startHandover(Handover handover);
 
-        /** For the log. */
+        /** Logs the result of a hand-over. */
         void reportHandover(Handover.Result result, boolean stopping);
 
         /** Closes the listening sockets of the client port. */
@@ -25,7 +25,7 @@ public final class MaintenanceTask {
 
         int connections();
 
-        /** Closes this percentage of the connections within the window. Their number goes to {@link MaintenanceTask#onClosed}. */
+        /** Closes this percentage of the connections within the window, and passes the number closed to {@link MaintenanceTask#onClosed}. */
         void closeConnections(String reason, int percent, long windowMs);
     }
 
@@ -35,7 +35,7 @@ public final class MaintenanceTask {
         DONE
     }
 
-    /** The time between two closed connections, unless that would exceed the window. */
+    /** The interval between closing two connections. It is shortened if closing them all would exceed the maximum window. */
     private static final long SPACING_MS = 2;
 
     /** Keeps a stop well below the 10 s after which Docker kills a container. */
@@ -70,7 +70,7 @@ public final class MaintenanceTask {
         this.host = host;
     }
 
-    /** Prepares a stop. Without a quorum, or if the server keeps no connections through a leader change, there is nothing to prepare. */
+    /** Prepares a stop. Does nothing if the server has no quorum, or cannot keep its connections open through a leader change. */
     public void stop(boolean inQuorum, boolean leads, boolean keepsConnections, long nowMs) {
         if (inQuorum && keepsConnections) {
             stops = true;
@@ -89,7 +89,7 @@ public final class MaintenanceTask {
         moveClients("shed", false, nowMs);
     }
 
-    /** Passes the leadership to that server or to {@link LeaderTransfer#ANY}, and closes no connection. */
+    /** Transfers the leadership to the given server, which may be {@link LeaderTransfer#ANY}. Closes no connections. */
     public void transfer(long successor, long nowMs) {
         phase = Phase.HANDING_OVER;
         deadlineMs = nowMs + Handover.TIMEOUT_MS;

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 public final class Percentage implements BooleanSupplier {
 
     private final int percent;
-    /** Starts at a half, to round to the nearest number. */
+    /** Starts at 50, so that the total is rounded to the nearest integer. */
     private final AtomicLong sum = new AtomicLong(50);
 
     public Percentage(int percent) {

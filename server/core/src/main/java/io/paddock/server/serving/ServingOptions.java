@@ -8,7 +8,10 @@ package io.paddock.server.serving;
  */
 public record ServingOptions(boolean leaderServes, boolean readOnlyMode, long tickMs) {
 
-    /** Most elections end sooner, and each change of mode closes all connections. */
+    /**
+     * The minimum time without a quorum before read-only mode starts. Most elections finish sooner, and each change of mode closes all
+     * connections.
+     */
     private static final long READ_ONLY_DELAY_MS_MIN = 2_000;
 
     long readOnlyDelayMs() {

@@ -9,8 +9,8 @@ import io.paddock.server.tree.Tree;
 /**
  * One period in which a server serves clients. All connections close when it ends.
  *
- * <p>An event loop may learn of the end late, when the tree already shows uncommitted transactions (hazard H26). So the loops take the tree
- * lock through the period, which refuses their reads once it is closed.
+ * <p>An event loop may learn of the end late, when the tree already shows uncommitted transactions (hazard H26). So the loops acquire the
+ * tree lock via this object, which refuses their reads once the period is closed.
  *
  * <p>Changed by the replica thread, read by the event loops.
  */
@@ -25,7 +25,7 @@ public final class ServingPeriod implements ReadGate {
 
     private volatile boolean open = true;
 
-    /** The last batch that the clients get; null unless the period ends in order. */
+    /** The last batch that clients may see; null unless the period ends gracefully. */
     private volatile Applied last;
 
     ServingPeriod(long number, boolean readOnly, Tree tree, ReadGate treeLock, Applied first, int loops) {
@@ -46,7 +46,7 @@ public final class ServingPeriod implements ReadGate {
         return readOnly;
     }
 
-    /** Returns what a shard needs of the replica. Call it once for each event loop, on any thread. */
+    /** Returns a shard's access to the replica for this period. Call once for each event loop, on any thread. */
     public Term forNextLoop(Submission.Port submissions) {
         return new Term(tree, this, submissions, first, cursors.ofNextLoop());
     }
@@ -72,7 +72,7 @@ public final class ServingPeriod implements ReadGate {
         return end == null ? open : !cursor.equals(end);
     }
 
-    /** The clients get the stream up to this batch, however late their loop is, and nothing after it. Call before the stream grows. */
+    /** Makes this batch the last one that clients see, however far their event loop lags. Call before another batch is appended to the stream. */
     void endWith(Applied batch) {
         last = batch;
     }

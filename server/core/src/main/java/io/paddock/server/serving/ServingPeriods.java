@@ -15,10 +15,11 @@ import io.paddock.server.zab.Looking;
  * Starts and ends the periods in which a server serves clients. Between two periods, the server refuses connections.
  *
  * <ul>
- *   <li>A period starts after the step in which the server joins a quorum. It lasts through a leader change while the replica holds its
- *       clients.
- *   <li>If the replica cannot hold them, a planned leader change <em>finishes</em> the period: clients first get all that was applied.
- *   <li>Any other loss of the quorum <em>aborts</em> the period: clients get nothing more.
+ *   <li>A period starts after the step in which the server joins a quorum. It lasts through a leader change if the replica holds its
+ *       clients, that is, keeps their connections open.
+ *   <li>If the replica cannot hold them, a planned leader change <em>finishes</em> the period: clients first receive everything that was
+ *       applied.
+ *   <li>Any other loss of the quorum <em>aborts</em> the period: clients receive nothing more.
  *   <li>A read-only period starts after some time without a quorum, and is aborted before the tree changes.
  * </ul>
  *
@@ -26,7 +27,7 @@ import io.paddock.server.zab.Looking;
  */
 public final class ServingPeriods {
 
-    /** The client port. Each event loop carries out the calls in their order, some time later. */
+    /** The client port. Each event loop executes the calls asynchronously, in the order in which they were made. */
     public interface Host {
 
         /** Gives each event loop a shard for this period, and accepts connections. */
@@ -38,12 +39,12 @@ public final class ServingPeriods {
         /** Wakes the event loops that this batch concerns, or all of them if it is null. */
         void wake(Applied batch);
 
-        /** New connections wait for a moment, because a client that is refused pauses for much longer. */
+        /** Makes new connections wait briefly instead of refusing them, because a refused client backs off for much longer. */
         void pauseAccepting();
 
         void resumeAccepting();
 
-        /** A leader change is about to close all connections. For metrics and the log. */
+        /** Reports to the metrics and the log that a leader change is about to close all connections. */
         void onClosingAll(CloseReason reason);
     }
 
@@ -106,7 +107,7 @@ public final class ServingPeriods {
         }
     }
 
-    /** The replica no longer holds its clients. Call within the step. */
+    /** Called when the replica stops holding its clients. Call within the step. */
     public void onHoldEnded(HoldResult result) {
         if (result.closeReason() == null) {
             host.resumeAccepting();
@@ -178,7 +179,7 @@ public final class ServingPeriods {
         }
     }
 
-    /** The replica has extended the stream by at most one batch. */
+    /** Called after the replica has appended to the stream. At most one batch may be appended between two calls. */
     public void onApplied() {
         ServingPeriod period = current;
         if (period == null) {
@@ -189,7 +190,10 @@ public final class ServingPeriods {
         }
     }
 
-    /** Whether the replica takes requests of this period. Once one request of a connection is dropped, all later ones must be dropped too. */
+    /**
+     * Returns true if the replica accepts requests from this period. Once one request of a connection is dropped, all later ones must be
+     * dropped too.
+     */
     public boolean accepts(long period) {
         return period == started && (current != null || finishing != null);
     }

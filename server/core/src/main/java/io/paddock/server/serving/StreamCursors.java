@@ -16,18 +16,18 @@ import java.util.function.Consumer;
  */
 final class StreamCursors {
     private final AtomicReferenceArray<Applied> cursors;
-    private final AtomicInteger given = new AtomicInteger();
+    private final AtomicInteger nextLoop = new AtomicInteger();
     private Applied oldest;
 
-    /** Each of the loops begins at that link, however late. */
+    /** Every loop starts at the batch {@code first}, no matter when it starts. */
     StreamCursors(Applied first, int loops) {
         oldest = first;
         cursors = new AtomicReferenceArray<>(Collections.nCopies(loops, first).toArray(Applied[]::new));
     }
 
-    /** Where a loop reports how far it is. Any thread, once for each loop. */
+    /** Returns the callback through which a loop reports its position. Call once for each loop, on any thread. */
     Consumer<Applied> ofNextLoop() {
-        int loop = given.getAndIncrement();
+        int loop = nextLoop.getAndIncrement();
         return reached -> {
             cursors.setRelease(loop, reached);
             if (reached.isLarge()) {
@@ -36,7 +36,10 @@ final class StreamCursors {
         };
     }
 
-    /** Cursors keep their last batch, and the next multi may be as large. */
+    /**
+     * Frees the contents of a large batch once all loops have passed it. The cursors still reference their last batch, and the next multi
+     * may need as much memory again.
+     */
     private void forgetIfPassedByAll(Applied batch) {
         for (int loop = 0; loop < cursors.length(); loop++) {
             if (cursors.get(loop) != batch) {
