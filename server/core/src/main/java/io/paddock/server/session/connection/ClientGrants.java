@@ -7,19 +7,22 @@ import io.paddock.server.policy.Subject;
 import java.util.List;
 
 /**
- * Finds what the access policy allows a connection now. Owned by the event loop.
+ * Looks up a connection's grants under the current access policy. Owned by the event loop.
  *
  * @param guard null without a policy
  */
 public record ClientGrants(PolicyGuard guard) {
-    /** A request keeps the identities of its arrival, but not the policy: a client could delay a read for hours by not reading its socket. */
+    /**
+     * Returns the grants for a request, from the identities that it arrived with and the current policy. The policy is not fixed on
+     * arrival, because a client could delay a read for hours by not reading its socket.
+     */
     public Grants of(Request request) {
         return guard == null
                 ? Grants.ALL
                 : subject(request.connection(), request.identities()).enforced();
     }
 
-    /** Returns the client with its newest identities. Requires a policy. */
+    /** Returns the subject for the connection's current identities. Requires a policy. */
     public Subject subject(Connection connection) {
         return subject(connection, connection.identities());
     }

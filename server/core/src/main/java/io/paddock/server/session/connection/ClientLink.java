@@ -7,10 +7,10 @@ import java.util.List;
 /** The transport of one client, as its shard uses it. Called by the event loop that owns both. */
 public interface ClientLink extends Transport {
 
-    /** The heap of a connection without TLS: its socket, its queues, its buffer for responses, and a few watches. */
+    /** The heap usage of a connection without TLS: its socket, its queues, its response buffer, and a few watches. */
     int PLAIN_HEAP_BYTES = 4 << 10;
 
-    /** An estimate for the connection, without further watches and identities. */
+    /** Estimates the heap usage of the connection, excluding additional watches and identities. */
     default int heapBytes() {
         return PLAIN_HEAP_BYTES;
     }
@@ -38,7 +38,7 @@ public interface ClientLink extends Transport {
 
     void flush();
 
-    /** Performs a SASL step. Returns null if the step takes longer; the transport then gives the result to the shard later. */
+    /** Performs a SASL step. Returns null if the step completes asynchronously; the transport then passes the result to the shard later. */
     SaslStepResult login(byte[] token, List<AuthId> identities);
 
     /**
@@ -53,8 +53,8 @@ public interface ClientLink extends Transport {
     void close();
 
     /**
-     * As {@link #close}, but discards input until the client closes its end. A socket that is closed while its client still sends is reset, and the
-     * client may then lose responses that it has not read.
+     * Like {@link #close}, but discards input until the client closes its end. A socket that is closed while its client still sends is
+     * reset, and the client may then lose responses that it has not read.
      *
      * @param onClosed runs on the event loop when the transport is closed
      */

@@ -8,7 +8,7 @@ import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.ResponseLease;
 import java.util.List;
 
-/** One client connection: its identity, its phase and its parts. Owned by its event loop. */
+/** One client connection: its identities, its phase, its request queue and its output. Owned by its event loop. */
 public final class Connection {
 
     public enum Phase {
@@ -25,7 +25,7 @@ public final class Connection {
         AUTHENTICATING,
         /** The last request has arrived. The connection closes after its response. */
         CLOSING,
-        /** Nothing more is answered. This phase is final. */
+        /** No further responses are sent. This phase is final. */
         DISCONNECTED
     }
 
@@ -43,12 +43,12 @@ public final class Connection {
     private int timeoutMs;
     private long lastActiveMs;
 
-    /** The replica has not been told about {@link #lastActiveMs}. */
+    /** True if {@link #lastActiveMs} has not been reported to the replica yet. */
     private boolean activityUnreported;
 
     private boolean sessionEnded;
 
-    /** The connection is in its shard's ready queue. */
+    /** True if the connection is in its shard's ready queue. */
     private boolean ready;
 
     public Connection(ClientLink link, Credit credit, List<AuthId> identities) {
@@ -58,7 +58,7 @@ public final class Connection {
         this.identities = identities;
     }
 
-    /** What the replica knows this connection by. */
+    /** Returns the object that identifies this connection to the replica. */
     public ClientConnection id() {
         return id;
     }
@@ -100,7 +100,7 @@ public final class Connection {
         return phase == Phase.DISCONNECTED;
     }
 
-    /** What {@code cons} shows as read interest. */
+    /** Returns the read interest that {@code cons} shows. */
     public boolean isRead() {
         return !credit.isPaused() && phase != Phase.COMMAND;
     }
@@ -109,7 +109,7 @@ public final class Connection {
         return identities;
     }
 
-    /** Applies to requests that arrive from now on. */
+    /** Sets the identities for requests that arrive from now on. */
     public void authenticateAs(List<AuthId> newIdentities) {
         stats.identitiesUnreported |= !newIdentities.equals(identities);
         identities = newIdentities;
@@ -122,7 +122,7 @@ public final class Connection {
         return changed;
     }
 
-    /** Notes why the connection is about to close. The first cause counts. */
+    /** Records why the connection is about to close. Only the first cause is kept. */
     public void closingFor(DisconnectCause cause) {
         if (stats.disconnectCause == null) {
             stats.disconnectCause = cause;
@@ -149,7 +149,7 @@ public final class Connection {
         return timeoutMs;
     }
 
-    /** The session was closed or has expired. The connection closes after the responses that are due. */
+    /** Called when the session was closed or has expired. The connection closes after the responses that are due. */
     public void onSessionEnded() {
         sessionEnded = true;
         closingFor(DisconnectCause.SESSION_ENDED);
@@ -176,7 +176,7 @@ public final class Connection {
         onActive(nowMs);
     }
 
-    /** Derived from {@link #lastActiveMs}, so that a request stores only one time. */
+    /** Returns the time of the last packet. It is derived from {@link #lastActiveMs}, so that a request needs to store only one timestamp. */
     public long lastPacketMs() {
         return lastActiveMs == stats.presumedActiveMs ? stats.packetBeforePresumedMs : lastActiveMs;
     }
@@ -196,7 +196,7 @@ public final class Connection {
         return id;
     }
 
-    /** The lease has run out, so the output waits. */
+    /** Returns true if the output is withheld because the lease has expired. */
     public boolean isMuted() {
         return output.muted;
     }

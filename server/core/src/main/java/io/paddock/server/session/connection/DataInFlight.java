@@ -24,11 +24,11 @@ final class DataInFlight {
 
     static final int BY_PATH_BYTES_MIN = 4 << 10;
 
-    /** Of ten characters: the first may be a sign. */
+    /** The number of trailing digits in a sequential name. The suffix has 10 characters, but the first may be a sign. */
     private static final int SEQUENCE_DIGITS = 9;
 
     /** The maximum size in a group of values. The maximum does not fall until the group is empty. */
-    private static final class Longest {
+    private static final class MaxSize {
         int count;
         int bytes;
 
@@ -38,11 +38,11 @@ final class DataInFlight {
         }
     }
 
-    private final Longest anywhere = new Longest();
-    private final Longest sequential = new Longest();
-    private final Map<Path, Longest> byPath = new HashMap<>();
+    private final MaxSize anywhere = new MaxSize();
+    private final MaxSize sequential = new MaxSize();
+    private final Map<Path, MaxSize> byPath = new HashMap<>();
 
-    /** Whether a request of that length can have data that counts. */
+    /** Returns true if a request of this length can contain enough data to be counted. */
     static boolean mayCount(int frameBytes) {
         return frameBytes > COUNTED_BYTES_MIN;
     }
@@ -51,18 +51,18 @@ final class DataInFlight {
         change(write, 1);
     }
 
-    /** One that was added. */
+    /** Removes a write that was passed to {@link #add}. */
     void remove(ClientRequest write) {
         change(write, -1);
     }
 
-    /** At most, but for data that is not counted. */
+    /** Returns an upper bound on the data that the writes may store at this path, ignoring data below {@link #COUNTED_BYTES_MIN}. */
     int bytesAt(Path path) {
-        Longest there = byPath.isEmpty() ? null : byPath.get(path);
+        MaxSize atPath = byPath.isEmpty() ? null : byPath.get(path);
         int unnamed = sequential.count > 0 && endsWithSequence(path)
                 ? Math.max(sequential.bytes, anywhere.bytes)
                 : anywhere.bytes;
-        return Math.max(unnamed, there == null ? 0 : there.bytes);
+        return Math.max(unnamed, atPath == null ? 0 : atPath.bytes);
     }
 
     private static boolean endsWithSequence(Path path) {
@@ -92,9 +92,9 @@ final class DataInFlight {
         if (bytes >= BY_PATH_BYTES_MIN && path == null) {
             sequential.change(by, bytes);
         } else if (bytes >= BY_PATH_BYTES_MIN) {
-            Longest there = byPath.computeIfAbsent(path, first -> new Longest());
-            there.change(by, bytes);
-            if (there.count == 0) {
+            MaxSize atPath = byPath.computeIfAbsent(path, first -> new MaxSize());
+            atPath.change(by, bytes);
+            if (atPath.count == 0) {
                 byPath.remove(path);
             }
         } else if (bytes >= COUNTED_BYTES_MIN) {

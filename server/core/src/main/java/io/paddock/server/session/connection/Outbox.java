@@ -15,7 +15,10 @@ public final class Outbox {
 
     private static final int FIRST_BYTES = 256;
 
-    /** Larger buffers, lent until the flush. The most recently used is first, because it may still be in the processor's cache. */
+    /**
+     * Larger buffers, which connections borrow until the next flush. The most recently used is first, because it may still be in the CPU
+     * cache.
+     */
     private final ArrayDeque<WireOutput> spare = new ArrayDeque<>();
 
     private final int spareBytesMax;
@@ -31,7 +34,7 @@ public final class Outbox {
         this.allowsOutput = allowsOutput;
     }
 
-    /** Returns the place for this connection's next bytes. Valid until {@link #flush}. */
+    /** Returns the connection's output, and lists the connection for the next flush. The result is valid until {@link #flush}. */
     public Output of(Connection connection) {
         Output output = connection.output();
         if (!output.listed) {

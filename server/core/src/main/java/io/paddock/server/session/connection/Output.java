@@ -9,9 +9,9 @@ public final class Output {
     /** Null between two flushes if the {@link Outbox} has taken a large buffer back. */
     WireOutput buffer;
 
-    /** The connection is on the outbox's list for the next flush. */
+    /** True if the connection is on the outbox's list for the next flush. */
     boolean listed;
-    /** The bytes wait for the connection's lease. */
+    /** True while the output waits for the connection's lease to be extended. */
     boolean muted;
 
     private final ResponseReferences references = new ResponseReferences();

@@ -18,7 +18,7 @@ import java.util.List;
  */
 public final class Request {
 
-    /** The response of a decided request carries the zxid that the tree has when the response is written. */
+    /** A placeholder for the zxid of a decided request. The response then carries the zxid that the tree has when the response is written. */
     public static final long ZXID_OF_TREE = Long.MIN_VALUE;
 
     /** A result that needs neither the tree nor the replica. */
@@ -32,7 +32,10 @@ public final class Request {
     private final long heapBytes;
     private final long receivedNanos;
 
-    /** Counted in the limit on large requests. An operator may change the threshold before the response. */
+    /**
+     * True if the request counts toward the limit on large requests. Stored because an operator may change the threshold before the
+     * response is sent.
+     */
     private final boolean large;
 
     private ClientRequest body;
@@ -81,7 +84,10 @@ public final class Request {
         return body;
     }
 
-    /** Call when a write is finished. Its batch keeps it until every event loop has reached a later batch, and no limit counts it any more. */
+    /**
+     * Call when a write is finished. Its batch references the request until every event loop has reached a later batch, but no memory limit
+     * accounts for the body any more.
+     */
     public void releaseBody() {
         body = null;
     }
@@ -95,7 +101,7 @@ public final class Request {
         return frameBytes;
     }
 
-    /** An estimate of the heap that the request takes. */
+    /** Returns the estimated heap usage of the request. */
     public long heapBytes() {
         return heapBytes;
     }
@@ -113,7 +119,7 @@ public final class Request {
         last = type == OpCode.CLOSE_SESSION;
     }
 
-    /** The access policy forbids this write. It is ordered like a read, because its response may depend on the tree. */
+    /** Marks a write that the access policy forbids. It is ordered like a read, because its response may depend on the tree. */
     public void markAsRefusedWrite() {
         write = false;
     }
@@ -122,7 +128,7 @@ public final class Request {
         return subject != null && !write && decision == null && type.kind() == OpCode.Kind.WRITE;
     }
 
-    /** The client under the access policy when the request arrived; null if no policy has checked the request. */
+    /** Returns the client's subject under the access policy when the request arrived, or null if no policy has checked the request. */
     public Subject subject() {
         return subject;
     }

@@ -14,7 +14,7 @@ final class RequestFootprint {
     /** The objects of one request or one operation of a multi, with its result. */
     private static final int OPERATION_BYTES = 256;
 
-    /** An entry has an identity and two strings. */
+    /** The heap usage of one ACL entry, with its identity and two strings. */
     private static final int ACL_ENTRY_BYTES = 128;
 
     private RequestFootprint() {}
@@ -39,7 +39,7 @@ final class RequestFootprint {
         return bytes;
     }
 
-    /** Requests share the usual lists of one entry. */
+    /** Does not count the first entry, because requests share the common single-entry ACLs. */
     private static long aclBytes(List<Acl> acl) {
         return acl == null ? 0 : (long) ACL_ENTRY_BYTES * Math.max(0, acl.size() - 1);
     }

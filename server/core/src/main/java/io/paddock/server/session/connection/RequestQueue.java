@@ -14,13 +14,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The unanswered requests of one connection, in the order of their arrival. A request passes these stages, and no request passes another one:
+ * The unanswered requests of one connection, in the order of their arrival. A request moves through these stages, and never overtakes
+ * another request:
  *
  * <ol>
  *   <li><em>Held:</em> a frame that arrived before the session was open or during a SASL step, and is not decoded yet.
  *   <li><em>Received:</em> decoded and charged to the connection's {@link Credit}. The loop's request throttle may keep the request here.
  *   <li><em>Waiting:</em> a read waits for the writes before it; a write waits for the reads before it.
- *   <li><em>In flight:</em> a write that the replica has, or a deferred read between two such writes. Other reads skip this stage.
+ *   <li><em>In flight:</em> a write that was submitted to the replica, or a deferred read between two such writes. Other reads skip this
+ *       stage.
  * </ol>
  *
  * <p>Only the oldest request can get a response, so responses are in request order. Owned by the event loop.
@@ -46,7 +48,7 @@ public final class RequestQueue {
 
     private long creatingBytes;
 
-    /** A request was dropped, so no later write may take effect. */
+    /** True if a request was dropped, so no later write may take effect. */
     private boolean broken;
 
     /** Above 0 once the client has asked for Keeper's features. */
@@ -56,7 +58,7 @@ public final class RequestQueue {
 
     private boolean tracksWrites;
 
-    /** The writes that deleted nothing while the disks allowed only deletes, less those that did. */
+    /** The number of writes that deleted nothing while the disks allowed only deletes, minus the number that deleted something. */
     private int futileWrites;
 
     /** The cache of {@link ClientGrants}; null without an access policy. */
@@ -79,7 +81,10 @@ public final class RequestQueue {
         resumed = true;
     }
 
-    /** Returns true while the tree may lack a write of the session's older connections (G5). */
+    /**
+     * Returns true until the session marker of this connection is applied. Until then the tree may lack writes from the session's older
+     * connections (G5).
+     */
     public boolean awaitsMarker() {
         return awaitsMarker;
     }
@@ -88,7 +93,7 @@ public final class RequestQueue {
         awaitsMarker = value;
     }
 
-    // Arriving.
+    // Adding requests.
 
     public void hold(byte[] frame) {
         held.add(frame);
@@ -114,7 +119,7 @@ public final class RequestQueue {
         credit.addWaiting(1);
     }
 
-    /** The client has read one of Keeper's discovery paths. ClickHouse does so first on every connection. */
+    /** Called when the client reads one of Keeper's discovery paths. ClickHouse does that first on every connection. */
     public void markAsClickHouse() {
         clickHouse = true;
     }
@@ -131,19 +136,19 @@ public final class RequestQueue {
         return keeperMultiReadBytesMax > 0;
     }
 
-    /** A multiRead request may have this length even if that exceeds {@code jute.maxbuffer}. */
+    /** Returns the length that a multiRead request may have, even if it exceeds {@code jute.maxbuffer}. */
     public int keeperMultiReadBytesMax() {
         return keeperMultiReadBytesMax;
     }
 
-    // Inspecting.
+    // Queries.
 
-    /** The number of requests that are received and not answered. */
+    /** Returns the number of received requests that have no response yet. */
     public int size() {
         return credit.outstanding();
     }
 
-    /** Returns the request that has nothing before it; null if there is none, or if it is a write in flight. */
+    /** Returns the oldest request, or null if there is none or if it is a write in flight. */
     public Request due() {
         Request oldest = inFlight.peek();
         if (oldest == null) {
@@ -175,7 +180,7 @@ public final class RequestQueue {
         return dataInFlight == null ? 0 : dataInFlight.bytesAt(path);
     }
 
-    /** An upper bound for what the writes in flight may add to the list of the session's ephemerals. */
+    /** Returns an upper bound on the bytes that the writes in flight may add to the list of the session's ephemerals. */
     public long creatingBytes() {
         return creatingBytes;
     }
@@ -188,9 +193,9 @@ public final class RequestQueue {
         futileWrites = count;
     }
 
-    // Moving.
+    // Advancing requests.
 
-    /** Gives the first waiting request, a write, its result without the replica. */
+    /** Fails the first waiting request, which must be a write, without submitting it to the replica. */
     public void refuseFirstWaiting(ErrorCode err) {
         waiting.element().decide(err, 0, false);
         waitingWrites--;
@@ -213,7 +218,7 @@ public final class RequestQueue {
         return overtaken;
     }
 
-    /** Puts the first waiting request, which is no write, in flight, so that later writes need not wait for it. */
+    /** Puts the first waiting request, which must not be a write, in flight, so that later writes need not wait for it. */
     public void deferFirstWaiting(DeferredRead deferred) {
         Request read = takeFirstWaiting();
         read.setDeferred(deferred);
@@ -222,7 +227,7 @@ public final class RequestQueue {
         deferredBytes += deferred.expectedBytes();
     }
 
-    /** Drops the first waiting request, which is no write. The client has left and gets no response. */
+    /** Drops the first waiting request, which must not be a write. The client has disconnected and gets no response. */
     public void dropFirstWaiting() {
         release(takeFirstWaiting());
     }
@@ -251,8 +256,8 @@ public final class RequestQueue {
     // Results of writes.
 
     /**
-     * Completes the syncs at the head of the queue, because a later write of this connection is committed. The leader received those syncs before that
-     * write, and a quorum has accepted the write. A sync waits for nothing else.
+     * Completes the syncs at the head of the queue, because a later write of this connection is committed. The leader received those syncs
+     * before that write, and a quorum has accepted the write. That is all that a sync waits for.
      */
     public void completeSyncs(long zxid) {
         for (Request next : inFlight) {
@@ -264,7 +269,7 @@ public final class RequestQueue {
         }
     }
 
-    /** Gives the answered syncs at the head of the queue this zxid. They waited for an earlier read, whose response may have a later zxid. */
+    /** Sets the zxid of the completed syncs at the head of the queue. They waited for an earlier read, whose response may have a later zxid. */
     public void raiseSyncs(long zxid) {
         for (Request next : inFlight) {
             if (next.answer() == null) {
@@ -275,7 +280,7 @@ public final class RequestQueue {
         }
     }
 
-    // Ending.
+    // Dropping requests.
 
     public void markBroken() {
         broken = true;
@@ -332,7 +337,7 @@ public final class RequestQueue {
                 : 0;
     }
 
-    /** The client has asked to track its writes, and the server has offered that. */
+    /** Called when the client has requested write tracking and the server has offered it. */
     public void startTrackingWrites() {
         tracksWrites = true;
     }

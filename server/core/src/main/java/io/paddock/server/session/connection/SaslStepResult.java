@@ -11,10 +11,10 @@ import java.util.List;
  * @param token the token for the client; may be null
  * @param identities the connection's identities after this step
  */
-@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record SaslStepResult(ErrorCode err, byte[] token, List<AuthId> identities) {
 
-    /** Without tokens and identities. */
+    /** Omits the token and the identities. */
     @Override
     public String toString() {
         return "SaslStepResult[" + err + "]";

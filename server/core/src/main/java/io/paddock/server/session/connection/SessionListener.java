@@ -8,21 +8,24 @@ public interface SessionListener {
 
     SessionListener NONE = new SessionListener() {};
 
-    /** The connection has opened a new session, or resumed an existing one. */
+    /** Called when the connection has opened a new session, or resumed an existing one. */
     default void onConnected(Connection connection, boolean resumed) {}
 
-    /** A client could not resume the session. It knows the password, unless the reason says that the server could not check it. */
+    /**
+     * Called when a client could not resume the session. The client presented the correct password, unless the reason is that the server
+     * could not check it.
+     */
     default void onRefused(Connection connection, long sessionId, ConnectRefusal reason) {}
 
-    /** The connection's identities have changed. */
+    /** Called when the connection's identities have changed. */
     default void onAuthenticated(Connection connection) {}
 
-    /** A packet has arrived after more than half of the session timeout without one. */
+    /** Called when a packet arrives after more than half of the session timeout without one. */
     default void onSilenceEnded(Connection connection, long silentMs) {}
 
-    /** See {@link Connection#disconnectCause}. */
+    /** Called when the connection has closed. {@link Connection#disconnectCause} returns the reason. */
     default void onDisconnected(Connection connection) {}
 
-    /** The event loop has run its periodic report of active sessions. */
+    /** Called when the event loop has run its periodic report of active sessions. */
     default void onHeartbeatsReported() {}
 }
