@@ -20,31 +20,32 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps the connections of one shard and their <em>state</em> (watches, identities and withheld events) within the server's {@link ClientMemory}. The
- * clients that use the most are stopped first. A connection is <em>large</em> if it has at least half the state of the server's largest connection.
+ * Keeps the connections of one shard and their <em>state</em> (watches, identities and withheld events) within the server's
+ * {@link ClientMemory}. The clients that use the most memory are restricted first. A connection is <em>large</em> if it has at least half
+ * the state of the server's largest connection.
  *
  * <ol>
- *   <li>Above 85 % of the limit, large connections get no further state. The rest is a reserve for the other clients.
+ *   <li>Above 85 % of the limit, large connections may not add state. The remaining memory is a reserve for the other clients.
  *   <li>Above 90 %, large connections are closed, which refills the reserve.
- *   <li>Above 95 %, only connections with a few watches get further state. Their watches are never refused.
+ *   <li>Above 95 %, only connections with a few watches may add state. Their watches are never refused.
  * </ol>
  *
- * <p>If the connections themselves take most of the memory, closing the large ones would punish the wrong clients. Then new connections are refused
- * instead: above 85 % from addresses that have many, and above 95 % from all but a few loopback clients. The newest are closed only when the limit
- * has fallen by more than its overdraft.
+ * <p>If the connections themselves use most of the memory, closing the large ones would punish the wrong clients. Then new connections are
+ * refused instead: above 85 % from addresses that have many connections, and above 95 % from all but a few loopback clients. The newest
+ * connections are closed only when the limit has dropped so far that the usage exceeds it by more than the overdraft.
  *
  * <p>Owned by the event loop.
  */
 public final class ClientStateLimit {
 
-    /** Below this, no connection is compared with another. */
+    /** Below this percentage of the limit, connections are not compared with each other. */
     private static final int RELAXED_PERCENT = 75;
 
     private static final int REFUSE_LARGE_PERCENT = 85;
     private static final int CLOSE_LARGE_PERCENT = 90;
     private static final int REFUSE_ALL_PERCENT = 95;
 
-    /** About ten watches. The estimate of a connection has space for them. */
+    /** About 10 watches, which the heap estimate of a connection already includes. */
     private static final int SMALL_STATE_BYTES = 1 << 10;
 
     private static final int FEW_CONNECTIONS = 8;
@@ -58,10 +59,10 @@ public final class ClientStateLimit {
     /** An identity's record, its strings, and its entries in the connection's list. */
     private static final int IDENTITY_BYTES = 200;
 
-    /** Far below the limit, the shard adds this much before it looks at the other loops again. */
+    /** While the usage is far below the limit, the shard may add this many bytes before it checks the total of all loops again. */
     private static final int UNCHECKED_BYTES = 16 << 10;
 
-    /** A comparison visits every connection. */
+    /** Limits how often connections are compared, because a comparison visits every connection. */
     private static final long COMPARISON_INTERVAL_MS = 50;
 
     private static final class Account {
@@ -115,7 +116,7 @@ public final class ClientStateLimit {
 
     // Connections.
 
-    /** A client asks for a session. Returns false if its connection must be closed. */
+    /** Called when a client requests a session. Returns false if its connection must be closed. */
     public boolean tryAdmit(Connection connection) {
         long bytes = connection.link().heapBytes();
         boolean full = memory.exceeds(REFUSE_LARGE_PERCENT, bytes)
@@ -154,7 +155,7 @@ public final class ClientStateLimit {
         return fits;
     }
 
-    /** Adds state that is not in the watch table, or takes it back. */
+    /** Charges state that is not in the watch table, or releases it if the number is negative. */
     void charge(Connection connection, long bytes) {
         accounts.get(connection).otherBytes += bytes;
         otherBytes += bytes;
@@ -170,7 +171,7 @@ public final class ClientStateLimit {
         }
     }
 
-    /** The term has ended, and all connections are closed. */
+    /** Called when the term has ended and all connections are closed. */
     public void close() {
         part.close();
     }
@@ -196,8 +197,8 @@ public final class ClientStateLimit {
     }
 
     /**
-     * Returns false if the connection must be closed: clients ignore an error of this request. A large connection may restore more than it could
-     * set, so that a client that has reached the limit can still change servers.
+     * Returns false if the connection must be closed, which is necessary because clients ignore errors from setWatches. A large connection
+     * may restore more watches than it could set, so that a client at the limit can still move to another server.
      */
     boolean allowsRestore(Connection connection, SetWatches set) {
         Account account = accounts.get(connection);
@@ -253,13 +254,13 @@ public final class ClientStateLimit {
 
     // Closing connections.
 
-    /** Reports the shard's use, and closes connections if the server's use is too high. Returns true if the caller must flush. */
+    /** Reports the shard's usage, and closes connections if the server's usage is too high. Returns true if the caller must flush. */
     public boolean enforce() {
         report();
         return memory.exceeds(RELAXED_PERCENT, 0) && clock.nowMs() >= nextComparisonMs && compareAndClose();
     }
 
-    /** As {@link #enforce}. Call periodically. */
+    /** Like {@link #enforce}, but ignores the minimum interval between comparisons. Call periodically. */
     public boolean onTick() {
         report();
         if (memory.exceeds(RELAXED_PERCENT, 0)) {
@@ -315,7 +316,10 @@ public final class ClientStateLimit {
         findLargest();
     }
 
-    /** The older connections were there before the flood. Each loop closes at most 1/8 of its own at a time, so that all loops take part. */
+    /**
+     * Closes the newest connections, because the older ones predate the overload. Each loop closes at most 1/8 of its connections at a
+     * time, so that all loops contribute.
+     */
     private void closeNewest() {
         List<Connection> byAge = new ArrayList<>(accounts.keySet());
         byAge.removeIf(connection -> accounts.get(connection).isOperator || isRestoring(connection));
@@ -326,8 +330,9 @@ public final class ClientStateLimit {
     }
 
     /**
-     * A client restores its watches in several requests, and adopts the zxid of the first response. If it is disconnected in between, its remaining
-     * watches miss their events. A restore that takes longer than the session timeout does not count.
+     * Returns true while the connection is restoring watches, and so must not be closed. A client restores its watches in several requests,
+     * and adopts the zxid of the first response. If it is disconnected in between, its remaining watches miss their events. This protection
+     * ends when the restore has taken longer than the session timeout.
      */
     private boolean isRestoring(Connection connection) {
         Account account = accounts.get(connection);
@@ -349,7 +354,7 @@ public final class ClientStateLimit {
     private void onEvicted(Connection connection, long refusedBytes) {
         long state = stateOf(connection) + refusedBytes;
         if (state > SMALL_STATE_BYTES && isLarge(state)) {
-            // Paths share their beginnings, so the whole table may be smaller than the estimate for one connection.
+            // Paths share prefixes, so the whole table may be smaller than the estimate for one connection.
             long bytes = Math.min(watches.heapBytesOf(connection), watches.heapBytes()) + refusedBytes;
             memory.onEvicted(connection.sessionId(), bytes, clock.nowMs());
         }

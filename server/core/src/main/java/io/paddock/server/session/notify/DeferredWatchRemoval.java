@@ -13,16 +13,16 @@ import java.util.ArrayDeque;
  */
 public final class DeferredWatchRemoval {
 
-    /** So many go at once, in about the time that it takes to close a socket. */
+    /** If a connection watches at most this many paths, its watches are removed immediately. That takes about as long as closing a socket. */
     public static final int FEW_PATHS = 256;
 
-    /** Some milliseconds. One connection is never divided. */
+    /** The number of paths in a portion, which takes a few milliseconds to remove. A connection's watches are never split across portions. */
     public static final int PORTION_PATHS = 1 << 15;
 
     private final WatchTable<Connection> watches;
-    private final ArrayDeque<Connection> gone = new ArrayDeque<>();
+    private final ArrayDeque<Connection> closedConnections = new ArrayDeque<>();
 
-    /** In the table behind the last portion. */
+    /** The number of watches in the table after the last portion was removed. */
     private int watchesBefore;
 
     public DeferredWatchRemoval(WatchTable<Connection> watches) {
@@ -34,21 +34,24 @@ public final class DeferredWatchRemoval {
             watches.removeAll(connection);
             return;
         }
-        if (gone.isEmpty()) {
+        if (closedConnections.isEmpty()) {
             watchesBefore = watches.watchCount();
         }
-        gone.add(connection);
+        closedConnections.add(connection);
     }
 
     public boolean isEmpty() {
-        return gone.isEmpty();
+        return closedConnections.isEmpty();
     }
 
-    /** And as many as have come since the last one, so that clients who come and go cannot fill the table. */
+    /**
+     * Removes one portion, plus as many watches as were added since the last portion. So clients that keep reconnecting cannot fill the
+     * table.
+     */
     public void removePortion() {
         long pathsMax = (long) PORTION_PATHS + Math.max(0, watches.watchCount() - watchesBefore);
-        for (long paths = 0; paths < pathsMax && !gone.isEmpty(); ) {
-            Connection connection = gone.remove();
+        for (long paths = 0; paths < pathsMax && !closedConnections.isEmpty(); ) {
+            Connection connection = closedConnections.remove();
             paths += 1 + watches.pathCountOf(connection);
             watches.removeAll(connection);
         }
@@ -56,8 +59,8 @@ public final class DeferredWatchRemoval {
     }
 
     public void removeAll() {
-        while (!gone.isEmpty()) {
-            watches.removeAll(gone.remove());
+        while (!closedConnections.isEmpty()) {
+            watches.removeAll(closedConnections.remove());
         }
     }
 }

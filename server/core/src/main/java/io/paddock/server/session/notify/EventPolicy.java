@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Applies the access policy to watch events. A client cannot notice a withheld event, and would wait for ever after a mistake in the policy. So the
- * server keeps such events, and sends them once the client has the grant. If the server has dropped some, it closes the connection when a reload lets
- * the client read more, because caches read their znodes again after a reconnect.
+ * Applies the access policy to watch events. A client cannot notice a withheld event, and would wait forever after a mistake in the policy.
+ * So the server keeps such events, and sends them once the client has the grant. If the server has dropped some events, it closes the
+ * connection when a reload lets the client read more, because caches read their znodes again after a reconnect.
  *
  * <p>Owned by the event loop.
  */
@@ -33,7 +33,7 @@ public final class EventPolicy {
     private static final int RECURSIVE_BYTES_MAX = 1 << 20;
 
     private static final int EVENT_BYTES = 128;
-    /** The client may have seen later zxids meanwhile. */
+    /** Delayed events carry no zxid, because the client may have seen later zxids meanwhile. */
     private static final long NO_ZXID = -1;
 
     private record Event(WatchEventType type, Path path) {
@@ -43,10 +43,13 @@ public final class EventPolicy {
     }
 
     private static final class Backlog {
-        /** A repeated event has the place of its last occurrence, so the last event of a znode is still the newest. */
+        /** A repeated event moves to the end, so the last event for a znode is always the newest. */
         final Set<Event> events = new LinkedHashSet<>();
 
-        /** The persistent watches that were restored without a grant. Their earlier events are lost, and their caches could not read again. */
+        /**
+         * The persistent watches that were restored without a grant. Their earlier events are lost, and the client's caches could not
+         * reload the znodes.
+         */
         final Set<Path> unreadable = new LinkedHashSet<>();
 
         Subject checkedAs;
@@ -66,7 +69,7 @@ public final class EventPolicy {
         this.outbox = outbox;
     }
 
-    /** The fast path of {@link #check}, which must follow if this returns false. */
+    /** The fast path of {@link #check}. If this returns false, the caller must call {@link #check}. */
     boolean isGranted(Connection watcher, WatchEventType type, Path path) {
         return clients.guard() == null || refresh(watcher).granted().allowsEvent(type, path);
     }
@@ -94,7 +97,7 @@ public final class EventPolicy {
         return false;
     }
 
-    /** Notes the persistent watches whose znodes the client may not read. Requires a policy. */
+    /** Records the persistent watches whose znodes the client may not read. Requires a policy. */
     void onRestored(Connection watcher, SetWatches set) {
         Subject client = refresh(watcher);
         Stream.concat(set.persistent().stream(), set.recursive().stream())
@@ -112,7 +115,7 @@ public final class EventPolicy {
         return backlog;
     }
 
-    /** Sends the kept events that the client may have by now. They must precede every response that shows their changes. */
+    /** Sends the withheld events that the client may now receive. They must precede every response that shows their changes. */
     void release(Connection watcher) {
         if (!backlogs.isEmpty()) {
             refresh(watcher);
@@ -153,7 +156,7 @@ public final class EventPolicy {
         limit.charge(watcher, bytes);
     }
 
-    /** Applies a reload to idle clients too. Returns the connections to close. */
+    /** Applies a policy reload to all clients with withheld events, including idle clients. Returns the connections to close. */
     public List<Connection> releaseAll() {
         List<Connection> incomplete = new ArrayList<>();
         backlogs.forEach((watcher, backlog) -> {
@@ -166,7 +169,10 @@ public final class EventPolicy {
         return incomplete;
     }
 
-    /** Paddock's client would take its next server's replay for complete (client protocol, section 5.7). Other clients expect no such frame. */
+    /**
+     * Notifies Paddock's client that events were lost. Otherwise it would assume that the next server's replay is complete (client
+     * protocol, section 5.7). Other clients do not expect this frame.
+     */
     private void announceLoss(Connection watcher) {
         if (watcher.requests().tracksWrites()) {
             WireOutput out = outbox.of(watcher).buffer();

@@ -33,8 +33,8 @@ final class MissedEvents {
     private final Set<Path> persistent;
     private final Set<Path> recursive;
     private final int recursiveBytesMax;
-    private final Set<Path> told = new HashSet<>();
-    private final Set<Path> toldOfChildren = new HashSet<>();
+    private final Set<Path> eventPaths = new HashSet<>();
+    private final Set<Path> childEventPaths = new HashSet<>();
 
     MissedEvents(Request request, SetWatches set, AclRules acls, EventPolicy policy, WireOutput out) {
         this.identities = request.identities();
@@ -47,27 +47,27 @@ final class MissedEvents {
         this.recursiveBytesMax = recursive.stream().mapToInt(Path::length).max().orElse(0);
     }
 
-    /** Answers how many changes it has looked at. */
-    int tell(RecentChanges changes, long since) {
-        return changes.forEachWatched(persistent, recursive, since, this::tell);
+    /** Writes the events for the changes after the zxid {@code since}. Returns the number of changes examined. */
+    int replay(RecentChanges changes, long since) {
+        return changes.forEachWatched(persistent, recursive, since, this::replay);
     }
 
-    private void tell(Change change) {
+    private void replay(Change change) {
         Path watched = persistent.contains(change.path()) ? change.path() : recursiveWatchOf(change.path());
-        if (watched != null && mayKnow(change.acl()) && policy.check(client, change.type(), change.path(), watched)) {
+        if (watched != null && mayRead(change.acl()) && policy.check(client, change.type(), change.path(), watched)) {
             Replies.event(out, change.type(), change.path(), change.zxid());
-            told.add(change.path());
+            eventPaths.add(change.path());
             if (change.type() == WatchEventType.NODE_DELETED) {
                 // A deletion triggers a child watch too, even if the znode exists again.
-                toldOfChildren.add(change.path());
+                childEventPaths.add(change.path());
             }
         }
         if (change.parent() != null
                 && persistent.contains(change.parent())
-                && mayKnow(change.parentAcl())
+                && mayRead(change.parentAcl())
                 && policy.check(client, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.parent())) {
             Replies.event(out, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.zxid());
-            toldOfChildren.add(change.parent());
+            childEventPaths.add(change.parent());
         }
     }
 
@@ -76,7 +76,7 @@ final class MissedEvents {
         if (recursive.isEmpty()) {
             return null;
         }
-        // Each ancestor is a copy, so those that are longer than any watched path are left out.
+        // Each ancestor requires a copy, so skip the ancestors that are longer than every watched path.
         Path longest = path.length() <= recursiveBytesMax
                 ? path
                 : Path.ofUtf8(Arrays.copyOf(path.utf8(), recursiveBytesMax + 1)).parent();
@@ -90,17 +90,17 @@ final class MissedEvents {
         return null;
     }
 
-    private boolean mayKnow(List<Acl> acl) {
+    private boolean mayRead(List<Acl> acl) {
         return acls.allows(acl, Acl.READ, identities);
     }
 
-    /** Whether the client knows that the znode has changed, or is gone. */
-    boolean tellOf(Path path) {
-        return told.contains(path);
+    /** Returns true if an event for a change or the deletion of this znode was replayed. */
+    boolean hasReplayedEvent(Path path) {
+        return eventPaths.contains(path);
     }
 
-    /** Whether it knows that the children have changed. */
-    boolean tellOfChildren(Path path) {
-        return toldOfChildren.contains(path);
+    /** Returns true if an event that triggers a child watch on this znode was replayed. */
+    boolean hasReplayedChildEvent(Path path) {
+        return childEventPaths.contains(path);
     }
 }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The one-time watches that a client has restored without a grant, usually because it authenticates afterwards. The server does not look at their
- * znodes until the client has the grant. So they reveal nothing, and no change uses them up. Owned by the event loop.
+ * The one-time watches that a client has restored without a grant, usually because it authenticates afterwards. The server does not look at
+ * their znodes until the client has the grant. So they reveal nothing, and no change triggers them. Owned by the event loop.
  */
 final class ParkedWatches {
-    /** Covers the watch that the entry becomes. */
+    /** The heap estimate for one entry. It also covers the watch that later replaces the entry. */
     private static final int ENTRY_BYTES = 160;
 
     private final Grants grants;
@@ -41,7 +41,7 @@ final class ParkedWatches {
                 List.of());
     }
 
-    /** Returns the added heap. */
+    /** Adds the watches, and returns their estimated heap usage. */
     long add(SetWatches set) {
         long bytes = ENTRY_BYTES
                 + Stream.of(set.data(), set.exist(), set.child())

@@ -15,7 +15,10 @@ import java.util.Map;
  * has restored its watches, so the decision waits for its first other request. Owned by the event loop.
  */
 public final class RestoreAudit {
-    /** An audit must not use up the memory for the client's real watches. Beyond this limit it does not wait for an authentication. */
+    /**
+     * Limits the memory per connection, so that an audit does not use up the memory for real watches. Above this limit the audit decides
+     * without waiting for authentication.
+     */
     private static final int BYTES_MAX = 1 << 20;
 
     private final ClientGrants clients;
@@ -42,7 +45,7 @@ public final class RestoreAudit {
         }
     }
 
-    /** Also call this when the connection ends. */
+    /** Reports the watches that would still be parked. Also call this when the connection closes. */
     public void decide(Connection connection) {
         ParkedWatches watches = undecided.isEmpty() ? null : undecided.remove(connection);
         if (watches == null) {

@@ -18,10 +18,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sends the watch events of applied changes, and says when there are enough for one flush. It needs no tree. Owned by the event loop. */
+/**
+ * Sends the watch events of applied changes, and signals when there are enough events for one flush. Does not access the tree. Owned by the
+ * event loop.
+ */
 public final class WatchDelivery {
 
-    /** The events of one flush: some milliseconds of work. With many watchers the limit is higher, so that each system call carries enough. */
+    /**
+     * The bytes of events per flush, which is a few milliseconds of work. With many watchers the limit is higher, so that each system call
+     * sends enough data.
+     */
     public static final int FLUSH_BYTES = 4 << 20;
 
     private final WatchTable<Connection> watches;
@@ -35,7 +41,7 @@ public final class WatchDelivery {
     /** The event being sent, encoded once for all watchers; empty until the first watcher is found. */
     private final WireOutput frame = new WireOutput();
 
-    /** Since the last flush. Events that a watcher may not read count too, because they take time. */
+    /** The bytes of events since the last flush. Includes events that a watcher may not read, because they take time too. */
     private long bytes;
 
     /** Null unless the busiest watchers are about to be disconnected. */
@@ -108,11 +114,11 @@ public final class WatchDelivery {
     }
 
     /**
-     * Changes arrive faster than their events can be sent, and one server cannot slow the writers of a whole ensemble. If the next flush is full too,
-     * the connections that get most of it are closed after it.
+     * Called when changes arrive faster than their events can be sent. One server cannot slow down the writers of a whole ensemble. So if
+     * the next flush is full too, the connections that receive the most events in it are closed afterwards.
      */
     public void disconnectBusiest() {
-        // Otherwise the events of closed connections would fill the flush, and others would be blamed.
+        // Otherwise events for closed connections would fill the flush, and the wrong clients would be closed.
         departures.removeAll();
         if (bytesByWatcher == null) {
             bytesByWatcher = new LinkedHashMap<>();
@@ -131,7 +137,7 @@ public final class WatchDelivery {
         bytes = 0;
     }
 
-    /** Removes the watches of closed connections in portions. */
+    /** Returns the component that removes the watches of closed connections in portions. */
     public DeferredWatchRemoval departures() {
         return departures;
     }

@@ -32,7 +32,7 @@ import java.util.Map;
 /** Serves the requests that set, check and remove watches (client protocol, section 5.7). Owned by the event loop. */
 public final class WatchRequests {
 
-    /** The zxid of an event that stands for no single change. */
+    /** The zxid of an event that does not correspond to a single change. */
     private static final long NO_ZXID = -1;
 
     private final Tree tree;
@@ -71,12 +71,15 @@ public final class WatchRequests {
         this.refusal = refusal;
     }
 
-    /** Returns the error of a refused setWatches. Paddock's client would not take {@code BadArguments} for a refusal. */
+    /** Returns the error for a refused setWatches. Paddock's client would not recognize {@code BadArguments} as a refusal. */
     public ErrorCode restoreRefusal() {
         return refusal == ErrorCode.QUOTA_EXCEEDED ? refusal : ErrorCode.API_ERROR;
     }
 
-    /** Sets the watch that a read of a znode asks for, if its result allows one. Returns the result, or the error of a refused watch. Needs no tree. */
+    /**
+     * Sets the watch that a read requests, if the read's result allows it. Returns that result, or an error if the watch is refused. Does
+     * not need the tree lock.
+     */
     public ErrorCode watchAfter(Request read, ErrorCode err) {
         return watchAfter(read.connection(), read.body(), err);
     }
@@ -114,7 +117,7 @@ public final class WatchRequests {
         return limit.allowsRestore(connection, set);
     }
 
-    /** Serves addWatch, checkWatches and removeWatches, and writes the body of the response. Needs no tree. */
+    /** Serves addWatch, checkWatches and removeWatches, and writes the body of the response. Does not need the tree lock. */
     public ErrorCode serve(Request request, WireOutput out) {
         ClientRequest body = request.body();
         if (body instanceof AddWatch add) {
@@ -138,7 +141,7 @@ public final class WatchRequests {
     }
 
     /** Returns true if the events that this request replays make a large response. Requires the tree lock. */
-    @SuppressWarnings("ReferenceEquality") // It is the same request, not an equal one.
+    @SuppressWarnings("ReferenceEquality") // Compared by identity on purpose.
     public boolean hasMissedMany(Connection connection, SetWatches set) {
         if (missedMany.get(connection) == set) {
             return true;
@@ -167,7 +170,7 @@ public final class WatchRequests {
         Grants grants = clients.of(request);
         MissedEvents replayed = new MissedEvents(request, set, acls, eventPolicy, out);
         if (complete) {
-            work.addSteps(replayed.tell(recent, set.changesSince()));
+            work.addSteps(replayed.replay(recent, set.changesSince()));
         }
         work.addSteps(
                 (long) set.data().size() + set.exist().size() + set.child().size());
@@ -175,7 +178,7 @@ public final class WatchRequests {
         SetWatches granted = grants.isUnrestricted() ? set : parkUngranted(connection, set, grants);
         for (Path path : granted.data()) {
             int node = tree.find(path);
-            if (replayed.tellOf(path)) {
+            if (replayed.hasReplayedEvent(path)) {
                 continue;
             }
             if (node == Tree.NONE) {
@@ -188,7 +191,7 @@ public final class WatchRequests {
         }
         for (Path path : granted.exist()) {
             int node = tree.find(path);
-            if (replayed.tellOf(path)) {
+            if (replayed.hasReplayedEvent(path)) {
                 continue;
             }
             if (node == Tree.NONE) {
@@ -199,7 +202,7 @@ public final class WatchRequests {
         }
         for (Path path : granted.child()) {
             int node = tree.find(path);
-            if (replayed.tellOfChildren(path)) {
+            if (replayed.hasReplayedChildEvent(path)) {
                 continue;
             }
             if (node == Tree.NONE) {
@@ -218,7 +221,7 @@ public final class WatchRequests {
         return complete;
     }
 
-    /** Returns the other one-time watches. */
+    /** Parks the one-time watches that lack a grant, and returns the remaining one-time watches. */
     private SetWatches parkUngranted(Connection connection, SetWatches set, Grants grants) {
         SetWatches ungranted = ParkedWatches.select(set, grants, false);
         if (ungranted.data().isEmpty()
@@ -233,19 +236,22 @@ public final class WatchRequests {
         return ParkedWatches.select(set, grants, true);
     }
 
-    /** Sends the events that the policy has withheld and now allows. Call between two responses. Needs no tree. */
+    /** Sends the events that the policy has withheld and now allows. Call between two responses. Does not need the tree lock. */
     public void releaseEvents(Connection connection) {
         eventPolicy.release(connection);
     }
 
-    /** Whether a watch may lack its grant. The client can observe the result, so it must not depend on whether an event has occurred. */
+    /**
+     * Returns true if a watch may lack its grant. The client can observe the result, so the result must not depend on whether an event has
+     * occurred.
+     */
     public boolean mayLackGrant(Connection connection) {
         return clients.guard() != null
                 && (parked.containsKey(connection)
                         || clients.subject(connection).mayHaveLostGrants());
     }
 
-    /** Needs no tree. */
+    /** Returns true if the connection has parked watches and its grants have changed. Does not need the tree lock. */
     public boolean mayResumeParked(Request request) {
         ParkedWatches waiting = parked.isEmpty() ? null : parked.get(request.connection());
         return waiting != null && !waiting.wereParkedUnder(clients.of(request));
@@ -265,7 +271,7 @@ public final class WatchRequests {
         resumeParked(authentication, out);
         WithheldEvents events = withheld.get(authentication.connection());
         if (events != null
-                && !events.tell(authentication.identities(), acls, clients.of(authentication), NO_ZXID, out)) {
+                && !events.writeReadable(authentication.identities(), acls, clients.of(authentication), NO_ZXID, out)) {
             withheld.remove(authentication.connection());
             limit.charge(authentication.connection(), -events.heapBytes());
         }
@@ -278,7 +284,10 @@ public final class WatchRequests {
         missedMany.remove(connection);
     }
 
-    /** A zxid beyond the tree dates from before a restore. */
+    /**
+     * Returns true if all changes that the client missed are still available. A zxid ahead of the tree was seen before a restore from a
+     * backup.
+     */
     private boolean canReplay(SetWatches set) {
         return set.changesSince() >= 0
                 && set.changesSince() <= tree.lastZxid()

@@ -20,20 +20,23 @@ import java.util.List;
  */
 final class WithheldEvents {
 
-    /** For a client that never logs in. What is beyond is dropped, like any event that its watcher may not read. */
+    /** Limits the memory for a client that never authenticates. Further events are dropped, like any event that its watcher may not read. */
     private static final int BYTES_MAX = 1 << 20;
 
     private static final int EVENT_BYTES = 64;
 
-    /** Each login looks at all that are left, so they are not kept for a client with thousands of them. */
-    private static final int LOGINS_MAX = 32;
+    /**
+     * The events are dropped after this many authentications. Each authentication checks all remaining events, and a client may
+     * authenticate thousands of times.
+     */
+    private static final int AUTHENTICATIONS_MAX = 32;
 
-    /** @param acl of the znode when the watch was set */
+    /** @param acl the znode's ACL when the watch was restored */
     private record Event(WatchEventType type, Path path, List<Acl> acl) {}
 
     private List<Event> events = new ArrayList<>();
     private long bytes;
-    private int logins;
+    private int authentications;
 
     void add(WatchEventType type, Path path, List<Acl> acl) {
         bytes += EVENT_BYTES + path.length();
@@ -42,13 +45,13 @@ final class WithheldEvents {
         }
     }
 
-    /** The heap of the kept events, at most. */
+    /** Returns an upper bound on the heap usage of the events. */
     long heapBytes() {
         return Math.min(bytes, BYTES_MAX) * 3 / 2;
     }
 
-    /** Writes those that these identities may read. False if none are kept any more. */
-    boolean tell(List<AuthId> identities, AclRules acls, Grants grants, long zxid, WireOutput out) {
+    /** Writes the events that these identities may read. Returns false if no events remain or the remaining events must be dropped. */
+    boolean writeReadable(List<AuthId> identities, AclRules acls, Grants grants, long zxid, WireOutput out) {
         List<Event> left = new ArrayList<>();
         for (Event event : events) {
             if (acls.allows(event.acl(), Acl.READ, identities) && grants.allowsEvent(event.type(), event.path())) {
@@ -58,6 +61,6 @@ final class WithheldEvents {
             }
         }
         events = left;
-        return !left.isEmpty() && ++logins < LOGINS_MAX;
+        return !left.isEmpty() && ++authentications < AUTHENTICATIONS_MAX;
     }
 }
