@@ -31,7 +31,7 @@ record PasswordSource(String name, LongFunction<byte[]> passwords) {
                         mac(key, ByteBuffer.allocate(Long.BYTES).putLong(id).array())));
     }
 
-    /** Takes a new {@link Mac} each time, because all event loops share a source. */
+    /** Creates a new {@link Mac} for each call, because all event loops share a source. */
     private static byte[] mac(SecretKeySpec key, byte[] message) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

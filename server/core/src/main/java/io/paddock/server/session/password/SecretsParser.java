@@ -6,22 +6,22 @@ import java.util.function.Consumer;
 
 /** Parses the text of {@code sessionSecretFile}. A line has a secret or the word {@code computed}, optionally after the word {@code accept}. */
 public final class SecretsParser {
-    /** Every client can test guesses against its own password, offline. 32 hexadecimal digits are 128 bits. */
+    /** A secret must be long, because any client can test guesses offline against its own password. 32 hexadecimal digits are 128 bits. */
     private static final int SECRET_CHARS_MIN = 32;
 
-    /** A wrong password costs one HMAC per secret. */
+    /** Limits the number of secrets, because checking a wrong password costs one HMAC per secret. */
     private static final int SECRETS_MAX = 8;
 
     private static final String ADVICE = "; create one with: openssl rand -hex 32";
 
     private SecretsParser() {}
 
-    /** Throws {@link InvalidSecrets}. */
+    /** Throws {@link InvalidSecrets} if the text is invalid. */
     public static SessionPasswords parse(String text) {
         return parse(text, warning -> {});
     }
 
-    /** A warning is about a line that is valid, but probably a mistake. It quotes nothing from the file. */
+    /** Also reports a warning for each line that is valid, but probably a mistake. Warnings quote nothing from the file. */
     public static SessionPasswords parse(String text, Consumer<String> warnings) {
         PasswordSource issued = null;
         List<PasswordSource> accepted = new ArrayList<>();

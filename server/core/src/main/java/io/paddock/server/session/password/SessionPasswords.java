@@ -8,17 +8,17 @@ import java.util.List;
 /**
  * The passwords that a server issues and accepts (decision 0047). A session that began without a secret always has the computed password.
  *
- * <p>A server keeps one instance until it stops. So if it issues a secret's passwords, every protected session that is connected to it has received
- * one. Rotation relies on that.
+ * <p>A server keeps one instance until it stops. So if the server issues passwords from a secret, every protected session that is connected
+ * to it has received such a password. Secret rotation relies on this.
  */
 public final class SessionPasswords {
-    /** Stands for ZooKeeper's password, in the file and in place of a fingerprint. */
+    /** The name of ZooKeeper's computed password, which is used in the secrets file and in place of a fingerprint. */
     public static final String COMPUTED = "computed";
 
     public static final SessionPasswords WITHOUT_SECRET =
             new SessionPasswords(PasswordSource.COMPUTED, List.of(PasswordSource.COMPUTED));
 
-    /** Null if the server only accepts secrets. */
+    /** The source of issued passwords; null if the file has only {@code accept} lines. */
     private final PasswordSource issued;
 
     /** Includes {@link #issued}. */
@@ -33,12 +33,12 @@ public final class SessionPasswords {
         return issued != null && !issued.equals(PasswordSource.COMPUTED);
     }
 
-    /** Whether a client that resumes this session here must have been given its password. */
+    /** Returns true if a client can resume this session here only with a password that a server issued, not with a computed one. */
     public boolean protects(long sessionId) {
         return ProtectedSession.isProtected(sessionId) && !accepted.contains(PasswordSource.COMPUTED);
     }
 
-    /** The password may be null. */
+    /** Returns true if the password is valid for the session. The password may be null. */
     public boolean accepts(long sessionId, byte[] password) {
         if (!ProtectedSession.isProtected(sessionId)) {
             return SessionPassword.matches(sessionId, password);
@@ -60,7 +60,10 @@ public final class SessionPasswords {
         return issued == null ? null : issued.name();
     }
 
-    /** Sorted, so that the order of the file's lines does not make servers differ. */
+    /**
+     * Returns the names of the accepted sources. They are sorted, so that servers report the same list regardless of the line order in
+     * their files.
+     */
     public List<String> acceptedNames() {
         return accepted.stream().map(PasswordSource::name).distinct().sorted().toList();
     }

@@ -3,14 +3,14 @@ package io.paddock.server.session.password;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognizes a valid secret that the operator probably did not mean. A hexadecimal secret never matches, and a Base64 secret almost never. */
+/** Recognizes a valid secret that the operator probably did not intend. A hexadecimal secret never matches, and a Base64 secret almost never. */
 final class SuspectSecrets {
 
-    /** The variables of shells, of Windows and of template engines, and the placeholders of examples. */
+    /** Matches shell, Windows and template variables, and placeholders copied from examples. */
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{[^{}]+}|\\$\\([^()]+\\)|\\{\\{[^{}]+}}|^[\"']?(?:\\$\\w+|%\\w+%|<[^<>]+>)[\"']?$");
 
-    /** The word accept without its space, or any word before a separator. In Base64, an equals sign is only at the end. */
+    /** Matches {@code accept} without the following space, or any word before a separator. In Base64, an equals sign occurs only at the end. */
     private static final Pattern LABEL = Pattern.compile("(?i)\\W?(?:ac+e?pt.*|accep.*|[a-z][a-z._-]{0,31}[:=][^=].*)");
 
     private SuspectSecrets() {}
