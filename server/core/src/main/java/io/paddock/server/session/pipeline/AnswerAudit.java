@@ -24,8 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reports the answers that enforcement changes although {@link PolicyCheck} finds no refusal in the request: masked hashes, hidden paths, and
- * {@linkplain Grants#tolerates tolerated} writes with another result than their substitute's (A7). Owned by the event loop.
+ * Reports responses that enforcement would change although {@link PolicyCheck} does not refuse the request. These are responses with masked
+ * hashes or hidden paths, and {@linkplain Grants#tolerates tolerated} writes whose result differs from the substitute result under
+ * enforcement (A7). Owned by the event loop.
  */
 public final class AnswerAudit {
     /** An operation of a multi that enforcement would replace with a check of its znode. */
@@ -37,7 +38,7 @@ public final class AnswerAudit {
     private final AclRules acls;
     private final List<Check> checks = new ArrayList<>();
 
-    /** The guard is null without a policy. No request has a subject then. */
+    /** Without a policy, the guard is null and no request has a subject. */
     public AnswerAudit(PolicyGuard guard, Tree tree, ReadGate gate, AclRules acls) {
         this.guard = guard;
         this.tree = tree;
@@ -49,7 +50,7 @@ public final class AnswerAudit {
         return request.subject() != null && request.subject().isAudited();
     }
 
-    /** Takes the body of a successful response, because the replica may have looked the read up in a tree that has changed since. */
+    /** Audits a successful read by its response body, because the tree may have changed since the replica looked up the read. */
     void onRead(Request read, byte[] body, int from, int to) {
         if (!isAudited(read)) {
             return;
@@ -68,7 +69,7 @@ public final class AnswerAudit {
         }
     }
 
-    /** The response to this request repeats the outcome of an earlier write. */
+    /** Called when the response to this request repeats the outcome of an earlier write. */
     void onOutcomeShown(Request read, Outcome outcome) {
         if (isAudited(read) && outcome.parts() != null) {
             outcome.parts().forEach(part -> onOutcomeShown(read, part));
@@ -83,7 +84,7 @@ public final class AnswerAudit {
         }
     }
 
-    /** This server has refused the request without the leader, which the eager ACL check does to writes. */
+    /** Called when this server has decided the request without the leader, as the eager ACL check does when it refuses a write. */
     void onDecided(Request request) {
         if (isAudited(request) && request.decision().err() == ErrorCode.NO_AUTH && request.body() != null) {
             List<ClientRequest> ops = request.body() instanceof Multi multi ? multi.ops() : List.of(request.body());

@@ -30,19 +30,22 @@ import java.util.Set;
  */
 public final class DeferredReads {
 
-    /** For the deferred responses of one connection, unless it borrows. */
+    /** The limit on the deferred responses of one connection, unless it borrows from the shared pool. */
     public static final int CONNECTION_BYTES_MAX = 1 << 20;
 
-    /** For the large deferred responses of one loop, unless it borrows. The replica copies them while it holds the tree lock. */
+    /**
+     * The limit on the large deferred responses of one loop, unless it borrows from the shared pool. The replica copies these responses
+     * while it holds the tree lock.
+     */
     private static final int LOOP_BYTES_MAX = 4 << 20;
 
-    /** The loop's limit is at most this part of the limit on growth, so that it shrinks with the heap. */
+    /** The loop's limit is at most the limit on response growth divided by this number, so that it is lower with a small heap. */
     private static final int PARTS_OF_GROWTH = 4;
 
-    /** A read that visits more znodes is not deferred: each attempt would visit them again. */
+    /** A read that visits more znodes than this is not deferred, because each attempt would visit them again. */
     private static final int STEPS_MAX = 1_000;
 
-    /** What a visited znode counts as, even if the response omits it. */
+    /** The bytes charged for each visited znode, even if the response omits the znode. */
     private static final int STEP_BYTES = 32;
 
     private final NodeReads nodes;
@@ -73,7 +76,7 @@ public final class DeferredReads {
         this.loopBytesMax = Math.min(LOOP_BYTES_MAX, limits.multiReadBytesMax() / PARTS_OF_GROWTH);
     }
 
-    /** Returns true if this request, the first that waits, delays a write and is of a kind that can be deferred. Needs no tree. */
+    /** Returns true if this request, which is the first waiting one, delays a write and can be deferred. Does not need the tree lock. */
     boolean isCandidate(Request read) {
         Connection connection = read.connection();
         return connection.requests().hasWaitingWrite()
@@ -94,7 +97,7 @@ public final class DeferredReads {
         work.addSteps(steps - 1L);
         int bytes = (int) Math.min(Integer.MAX_VALUE, expectedBytes(read, steps));
         if (read.body() instanceof MultiRead && bytes > multiReadBytesMax) {
-            return false; // It may be too large, and only the event loop responds with that error.
+            return false; // The response may be too large, and only the event loop can report that error.
         }
         boolean fits = (long) connection.requests().deferredBytes() + bytes <= CONNECTION_BYTES_MAX
                 && loopBytes + ifLarge(bytes) <= loopBytesMax;
@@ -117,7 +120,7 @@ public final class DeferredReads {
         return true;
     }
 
-    /** The read is answered, or its connection is closed. */
+    /** Called when the read has its response, or its connection has closed. */
     void release(DeferredRead read) {
         if (!borrowing.isEmpty() && borrowing.remove(read)) {
             spareBytes.giveBack(read.expectedBytes());

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Limits connects while the disks have space only for the deletes. Each new session and each reconnect is logged, so a client in a loop would use up the space
- * for the deletes. New sessions count per address and reconnects per session, so such a client locks out neither an operator on another host nor a
- * session that exists.
+ * Rate-limits connect requests while the disks have space only for deletes. Each new session and each reconnect is logged, so a client that
+ * reconnects in a loop would use up that space. New sessions are counted per address and reconnects per session, so such a client locks out
+ * neither an operator on another host nor an existing session.
  *
  * <p>Owned by the event loop.
  */
@@ -19,26 +19,26 @@ public final class FullDiskConnects {
 
     private record Client(AuthId address, long sessionId) {}
 
-    /** When each client has its whole burst again. The least recently seen client is first. */
-    private final LinkedHashMap<Client, Long> restedAtMs = new LinkedHashMap<>(16, 0.75f, true);
+    /** The time at which each client's full burst is available again. The least recently seen client is first. */
+    private final LinkedHashMap<Client, Long> refilledAtMs = new LinkedHashMap<>(16, 0.75f, true);
 
     /** {@code sessionId} is 0 for a new session. */
     public boolean tryAdmit(List<AuthId> identities, long sessionId, long nowMs) {
         Client client = new Client(addressOf(identities), sessionId);
-        long nextMs = Math.max(nowMs, restedAtMs.getOrDefault(client, nowMs)) + INTERVAL_MS;
+        long nextMs = Math.max(nowMs, refilledAtMs.getOrDefault(client, nowMs)) + INTERVAL_MS;
         if (nextMs - nowMs > BURST * INTERVAL_MS) {
             return false;
         }
-        restedAtMs.put(client, nextMs);
-        if (restedAtMs.size() > CLIENTS_MAX) {
-            restedAtMs.remove(restedAtMs.keySet().iterator().next());
+        refilledAtMs.put(client, nextMs);
+        if (refilledAtMs.size() > CLIENTS_MAX) {
+            refilledAtMs.remove(refilledAtMs.keySet().iterator().next());
         }
         return true;
     }
 
-    /** Refunds a new session, because a cleanup script may open one for each znode. */
+    /** Called after a successful delete. Gives the address one more new session, because a cleanup script may open a session for each znode. */
     void onDeleted(List<AuthId> identities) {
-        restedAtMs.computeIfPresent(new Client(addressOf(identities), 0), (client, atMs) -> atMs - INTERVAL_MS);
+        refilledAtMs.computeIfPresent(new Client(addressOf(identities), 0), (client, atMs) -> atMs - INTERVAL_MS);
     }
 
     private static AuthId addressOf(List<AuthId> identities) {

@@ -15,24 +15,29 @@ import io.paddock.server.txn.Outcome;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides which writes a server refuses without a transaction while the disks allow only deletes. A delete that fails is logged too. So when space is scarce and a
- * connection's writes keep deleting nothing, it may send only the deletes that this server's tree shows to be possible. That tree may be behind, so
- * the others get the error of a full disk instead of NoNode or the like.
+ * Decides which writes a server refuses without a transaction while the disks allow only deletes.
+ *
+ * <p>A failed delete is logged too. So if space is scarce and a connection's writes repeatedly delete nothing, the server submits only
+ * those of its deletes that would succeed on the local tree. That tree may be stale, so the other deletes fail with the error for a full
+ * disk instead of NoNode or a similar error.
  *
  * <p>Owned by the event loop.
  */
 public record FullDiskWrites(
         BooleanSupplier deletesOnly, BooleanSupplier logIsScarce, FullDiskConnects connects, Tree tree, AclRules acls) {
 
-    /** About 100 KB of log. A cleanup needs the real errors, and may try many znodes whose creates were refused. */
+    /**
+     * The limit on writes that delete nothing, which fill about 100 KB of log. The limit is high because a cleanup needs the real errors,
+     * and may try to delete many znodes whose creates were refused.
+     */
     private static final int FUTILE_WRITES_MAX = 2_000;
 
-    /** Whether the write is refused whatever the tree shows. */
+    /** Returns true if the write is refused regardless of the state of the tree. */
     boolean excludes(Request write) {
         return deletesOnly.getAsBoolean() && Deletes.excludes(write.body());
     }
 
-    /** Whether the write is refused unless it {@link #wouldDelete}. */
+    /** Returns true if the write is refused unless {@link #wouldDelete} is true for it. */
     boolean restricts(Request write) {
         return deletesOnly.getAsBoolean()
                 && (Deletes.excludes(write.body())
@@ -42,7 +47,10 @@ public record FullDiskWrites(
                                 && write.type() != OpCode.CLOSE_SESSION));
     }
 
-    /** Requires the tree lock, and that no earlier write of the connection is in flight. */
+    /**
+     * Returns true if the write is a delete that would succeed on the local tree. Requires the tree lock. No earlier write of the
+     * connection may be in flight.
+     */
     boolean wouldDelete(Request write) {
         ClientRequest body = write.body();
         if (body instanceof Multi multi) {
@@ -69,7 +77,10 @@ public record FullDiskWrites(
         return version == -1 || version == tree.version(node);
     }
 
-    /** Each write that deletes something makes up for one that does not. Other writes that were in flight when the level changed do not count. */
+    /**
+     * Updates the count of futile writes. Each write that deletes something offsets one that does not. Other kinds of writes, which were in
+     * flight when the disk level changed, are not counted.
+     */
     void onCommitted(Request write, Outcome outcome) {
         RequestQueue queue = write.connection().requests();
         if (!deletesOnly.getAsBoolean()) {

@@ -32,8 +32,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks each request against the access policy when it arrives. The leader may know no policy, so a write without a grant never leaves this server.
- * It takes a read's place in the order of its connection instead, and gets its response from {@link #refuse}. {@code NodeReads} refuses reads.
+ * Checks each request against the access policy when it arrives. The leader may not have the policy, so a write without a grant never
+ * leaves this server. Such a write is ordered like a read instead, and gets its response from {@link #refuse}. {@code NodeReads} refuses
+ * reads.
  *
  * <p>Owned by the event loop.
  */
@@ -64,16 +65,19 @@ public final class PolicyCheck {
         return current.equals(read.allowedBy()) ? Grants.ALL : current;
     }
 
-    /** The transport checks new sockets, and reports them in audit mode. This also covers the console, and a reload during a TLS handshake. */
+    /**
+     * Returns true if the client's network is allowed. The transport already checks new sockets, and reports them in audit mode. This
+     * second check covers the console, and a reload during a TLS handshake.
+     */
     public boolean admits(Connection connection) {
         if (guard == null) {
             return true;
         }
-        clients.subject(connection); // Notes the grants with which the connection begins.
+        clients.subject(connection); // Records the connection's initial grants.
         return !guard.policy().isEnforced() || guard.checkNetwork(connection.identities());
     }
 
-    /** Returns the connections that a reload since the last call has excluded. */
+    /** Returns the connections whose networks are no longer allowed, if the policy was reloaded since the last call. */
     public List<Connection> excluded(Set<Connection> connections) {
         if (guard == null || guard.policy().equals(policyOfLastSweep)) {
             return List.of();
@@ -134,7 +138,7 @@ public final class PolicyCheck {
         }
     }
 
-    /** The responses to other reads may be filtered or masked. */
+    /** Returns true if a grant for the path allows the whole response. The responses to other reads may be filtered or masked. */
     private static boolean isDecidedByItsPath(OpCode op) {
         return op == OpCode.GET_DATA || op == OpCode.EXISTS || op == OpCode.GET_CHILDREN || op == OpCode.GET_CHILDREN2;
     }
@@ -145,8 +149,9 @@ public final class PolicyCheck {
     }
 
     /**
-     * Without a session secret any client can resume any session, and closing it would delete the owner's ephemeral znodes. A connection that could
-     * have closed the session before a reload still can, so that a mistake in the policy keeps no lock alive. Requires the tree lock.
+     * Returns true if the client may close the session. Without a session secret any client can resume any session, and closing it would
+     * delete the owner's ephemeral znodes. A connection that could have closed the session before a reload still can, so that a mistake in
+     * the policy does not leave a distributed lock held. Requires the tree lock.
      */
     boolean mayClose(Request close) {
         Subject client = close.subject();
@@ -162,7 +167,7 @@ public final class PolicyCheck {
         return grants.allows(Action.CREATE, ephemeral) || grants.allows(Action.DELETE, ephemeral);
     }
 
-    /** The same for a client that has hung up, so that no later lock hold will serve it. Call without the tree lock. */
+    /** Like {@link #mayClose}, for a client that has disconnected and so is not served in a later lock hold. Call without the tree lock. */
     boolean mayCloseAfterHangUp(Request close) {
         gate.enter();
         try {
@@ -185,7 +190,10 @@ public final class PolicyCheck {
         return op.usesKeeperExtension() && !grants.allows(op) && grants.tolerates(op);
     }
 
-    /** Returns what the leader gets. A check changes nothing, even if the ancestor has been deleted or emptied meanwhile. */
+    /**
+     * Returns the request to send to the leader, with tolerated Keeper operations replaced by checks. A check changes nothing, even if the
+     * ancestor has been deleted or emptied meanwhile.
+     */
     static ClientRequest bodyToSubmit(Request write) {
         if (write.subject() == null || !(write.body() instanceof Multi multi) || !multi.usesKeeperExtension()) {
             return write.body();
@@ -236,7 +244,7 @@ public final class PolicyCheck {
         } else if (op instanceof Delete && node == Tree.NONE) {
             return ErrorCode.NO_NODE;
         } else if (op instanceof Delete && (tree.childCount(node) > 0 || !grants.allows(Action.LIST, op.path()))) {
-            // A recursive delete that can list an empty znode would retry after NotEmpty for ever.
+            // A recursive delete that can list an empty znode would retry forever after NotEmpty.
             return ErrorCode.NOT_EMPTY;
         }
         guard.onGrantNeeded(client, op);

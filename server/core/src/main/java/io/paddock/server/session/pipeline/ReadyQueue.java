@@ -13,7 +13,10 @@ public final class ReadyQueue {
     private final FlowControl flow;
     private final ArrayDeque<Connection> ready = new ArrayDeque<>();
 
-    /** Connections with a large read due while the loop is overloaded. They come last, or a ping would wait for all of them. */
+    /**
+     * Connections whose next request is a large read while the loop is overloaded. They are served last, or a ping would wait for all of
+     * them.
+     */
     private final ArrayDeque<Connection> largeReaders = new ArrayDeque<>();
 
     /** Connections whose large read waits for outbound memory, oldest first. They may be in the other queues too. */
@@ -54,15 +57,18 @@ public final class ReadyQueue {
     }
 
     public boolean hasLargeReader() {
-        return !largeReaders.isEmpty() || mayServeOneThatWaits();
+        return !largeReaders.isEmpty() || canServeMemoryWaiter();
     }
 
-    /** Connections that waited for memory come first, one at a time: there may be thousands, and memory for only one. */
+    /**
+     * Returns the next large reader. Connections that waited for memory come first. They are taken one at a time, because thousands may be
+     * waiting while there is memory for only one.
+     */
     public Connection takeLargeReader() {
-        if (!largeReaders.isEmpty() && !mayServeOneThatWaits()) {
+        if (!largeReaders.isEmpty() && !canServeMemoryWaiter()) {
             return unmark(largeReaders.remove());
         }
-        Connection oldest = waitingForMemory.iterator().next(); // Even if another loop has just used the memory.
+        Connection oldest = waitingForMemory.iterator().next(); // Even if another loop just used the memory.
         waitingForMemory.remove(oldest);
         return oldest;
     }
@@ -93,7 +99,7 @@ public final class ReadyQueue {
         waitingForMemory.clear();
     }
 
-    private boolean mayServeOneThatWaits() {
+    private boolean canServeMemoryWaiter() {
         return anyWaitsForMemory() && flow.allowsLargeResponse();
     }
 

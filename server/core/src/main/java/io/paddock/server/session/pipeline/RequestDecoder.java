@@ -36,10 +36,10 @@ public final class RequestDecoder {
     private final LimitListener listener;
     private final Consumer<Request> sink;
 
-    /** The SASL steps and auth packets that another thread decides. */
+    /** The SASL steps and auth packets that are being processed on another thread. */
     private final Map<Connection, Request> undecided = new HashMap<>();
 
-    /** @param sink takes the requests in the order of their arrival */
+    /** @param sink receives the requests in the order of their arrival */
     public RequestDecoder(
             Authenticator authenticator,
             ServingMode mode,
@@ -92,7 +92,10 @@ public final class RequestDecoder {
         return type != null && type.isKeeperExtension() && !keeper.enabled() ? null : type;
     }
 
-    /** A client that asks for Keeper's features expects Keeper's multiRead from then on. Without the extensions, a batch that uses them is malformed. */
+    /**
+     * Adapts the request to the connection's dialect. A client that has asked for Keeper's features expects Keeper's multiRead from then
+     * on. If the extensions are disabled, a multi or multiRead that uses them is malformed, and the result is null.
+     */
     private ClientRequest inDialect(Connection connection, ClientRequest body) {
         boolean discovers = body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path());
         if (body instanceof GetData get && KeeperFeature.endsWithDiscoveryPath(get.path())) {
@@ -115,7 +118,7 @@ public final class RequestDecoder {
         try {
             return ClientRequest.read(type, in);
         } catch (MalformedRecord e) {
-            return null; // The response is MarshallingError. A write uses a zxid for it.
+            return null; // The response is MarshallingError. A malformed write still consumes a zxid.
         }
     }
 
@@ -170,7 +173,7 @@ public final class RequestDecoder {
         connection.credit().setSuspended(true);
     }
 
-    /** A custom provider has accepted or rejected the auth packet of an authenticating connection. */
+    /** Called when a custom provider has accepted or rejected the auth packet of an authenticating connection. */
     public void onProviderResult(Connection connection, Authenticator.Verdict verdict) {
         connection.moveTo(Connection.Phase.OPEN);
         finishAuth(connection, undecided.remove(connection).xid(), verdict);
@@ -206,7 +209,7 @@ public final class RequestDecoder {
         return null;
     }
 
-    /** The SASL step of an authenticating connection has finished on another thread. */
+    /** Called when the SASL step of an authenticating connection has finished on another thread. */
     public void onSaslResult(Connection connection, SaslStepResult result) {
         connection.moveTo(Connection.Phase.OPEN);
         finishSasl(undecided.remove(connection), result);

@@ -27,14 +27,14 @@ import java.util.function.Consumer;
  *
  * <ol>
  *   <li>A read sees the earlier writes of its connection: it is served only when no write is in flight before it.
- *   <li>A read does not see later writes: a write is submitted only when each read before it is served or deferred. A deferred read is served before the
- *       write is applied, by this loop or by the replica.
- *   <li>An event precedes every response that shows its cause: reads are served only when the {@link StreamCursor} is at the end of the stream, and the
- *       cursor delivers events before the response of their write.
- *   <li>A long read is served from an image right after the lock hold, before the cursor moves again. So it keeps its place, and its watches miss no
- *       change.
- *   <li>A read sees the writes of the session's older connections: it waits for its connection's marker. A write or a sync need not wait, because the
- *       leader orders it after that marker.
+ *   <li>A read does not see later writes: a write is submitted only when each read before it is served or deferred. A deferred read is
+ *       served before the write is applied, by this loop or by the replica.
+ *   <li>An event precedes every response that shows its cause: reads are served only when the {@link StreamCursor} is at the end of the
+ *       stream, and the cursor delivers events before the response of their write.
+ *   <li>A long read is served from an image right after the lock hold, before the cursor moves again. So it stays in order, and its watches
+ *       miss no change.
+ *   <li>A read sees the writes of the session's older connections: it waits for its connection's session marker. A write or a sync need not
+ *       wait, because the leader orders it after that marker.
  * </ol>
  *
  * <p>If a request cannot get its response, the connection is closed, because no later request may get one. Owned by the event loop.
@@ -57,7 +57,10 @@ public final class RequestOrder {
             FullDiskWrites fullDisk,
             ErrorCode spaceError) {}
 
-    /** A request that may delete more znodes waits for its connection's earlier writes. So one client cannot queue minutes of work at the leader. */
+    /**
+     * A request that may delete more znodes than this waits for its connection's earlier writes, so that one client cannot queue minutes of
+     * work at the leader.
+     */
     private static final int PIPELINED_DELETES_MAX = 1_000;
 
     private record LongRead(Request request, TreeView.Image image) {}
@@ -77,7 +80,7 @@ public final class RequestOrder {
     private final boolean localSessions;
     private final Consumer<Connection> close;
 
-    /** Null except between its capture, which ends the lock hold, and {@link #finishLongRead}. */
+    /** The pending long read. Non-null only from its capture, which ends the lock hold, until {@link #finishLongRead}. */
     private LongRead longRead;
 
     /** @param close disconnects at once, and closes the transport after the next flush */
@@ -119,7 +122,10 @@ public final class RequestOrder {
         }
     }
 
-    /** The request has passed the throttle. If its connection has closed meanwhile, it is a write that still takes effect. */
+    /**
+     * Called when the request has passed the throttle. If its connection has closed meanwhile, the request is a write that still takes
+     * effect.
+     */
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
         if (connection.isDisconnected() && (isLargeDelete(request) || isForeignClose(request))) {
@@ -133,7 +139,7 @@ public final class RequestOrder {
         }
     }
 
-    /** The client has closed its end. Its waiting writes are still submitted: the last one often closes its session. */
+    /** Called when the client has closed its end. Its waiting writes are still submitted, because the last one often closes the session. */
     public void onEndOfInput(Connection connection) {
         RequestQueue queue = connection.requests();
         while (queue.hasWaitingWrite()) {
@@ -181,7 +187,7 @@ public final class RequestOrder {
                 && (first.isWrite() ? PolicyCheck.isUncheckedClose(first) : deferredReads.isCandidate(first));
     }
 
-    /** Returns true if the connection's next request takes long to serve. Requires the tree lock. */
+    /** Returns true if the connection's next request is expensive to serve. Requires the tree lock. */
     public boolean hasLargeReadDue(Connection connection) {
         Request due = connection.requests().due();
         return due != null
@@ -189,7 +195,7 @@ public final class RequestOrder {
                         || responder.mayBeLarge(due));
     }
 
-    /** Serves the reads that are due and submits the writes that may go. A step that stops early requeues the connection if necessary. */
+    /** Serves the reads that are due and submits the writes that are ready. A step that stops early requeues the connection if necessary. */
     public void advance(Connection connection, boolean holdsLock) {
         RequestQueue queue = connection.requests();
         boolean progress;
@@ -209,7 +215,7 @@ public final class RequestOrder {
             return false;
         }
         if (due != null && due.isWrite() && eagerAcls != null) {
-            // Only with no write before it: the tree does not show the writes in flight.
+            // Check only if no write is in flight, because the tree does not reflect such writes yet.
             ErrorCode refusal = eagerAcls.refusal(due.body(), due.identities());
             if (refusal != null) {
                 queue.refuseFirstWaiting(refusal);
@@ -244,7 +250,10 @@ public final class RequestOrder {
         return false;
     }
 
-    /** The response to an authentication step shows nothing of the tree. */
+    /**
+     * Returns true if the request need not wait for the session marker. The response to an authentication step reveals nothing about the
+     * tree.
+     */
     private boolean mayPrecedeMarker(Request due) {
         return due.type() == OpCode.AUTH || due.type() == OpCode.SASL || !needsTree(due.connection());
     }
@@ -266,7 +275,10 @@ public final class RequestOrder {
         return fullDisk.restricts(write) && !(mayAskTree && fullDisk.wouldDelete(write));
     }
 
-    /** The leader would log an error transaction, so a client that retries could fill the rest of the disk. The refusal waits for earlier writes. */
+    /**
+     * Refuses the write locally, once all earlier writes are finished. The leader would log an error transaction, so a client that retries
+     * could fill the rest of the disk.
+     */
     private boolean tryRefuse(Connection connection, boolean isDue, boolean holdsLock) {
         if (isDue && holdsLock) {
             connection.requests().refuseFirstWaiting(spaceError);
@@ -277,7 +289,10 @@ public final class RequestOrder {
         return isDue && holdsLock;
     }
 
-    /** Closing a local session is no transaction. Nothing would be looked up before it, and its response would overtake the writes in flight. */
+    /**
+     * Returns false if the write must wait for the requests in flight. Closing a local session creates no transaction, so the replica would
+     * not look up the deferred reads before it, and its response would overtake the writes in flight.
+     */
     private boolean maySubmit(Request write, RequestQueue queue) {
         if (queue.firstInFlight() != null && isLargeDelete(write)) {
             return false;
@@ -363,7 +378,10 @@ public final class RequestOrder {
         connection.credit().setBlocked(true);
     }
 
-    /** A ping shows nothing of the tree. But a client may take its zxid to mean that it has all events up to there. */
+    /**
+     * Lets a ping get its response while the cursor is behind, because a ping reveals nothing about the tree. The response carries the
+     * delivered zxid, because a client may assume that it has all events up to a ping's zxid.
+     */
     private boolean tryDecidePing(Request read) {
         boolean isPing = read.type() == OpCode.PING && read.decision() == null;
         if (isPing) {
@@ -386,7 +404,7 @@ public final class RequestOrder {
         return origin != null && !origin.readsBefore().isEmpty();
     }
 
-    /** Responds to the deferred reads that the answer's write has overtaken. Afterwards {@link #hasReadsBefore} is false for it. */
+    /** Responds to the deferred reads that the write of this {@link Answer} has overtaken. Afterwards {@link #hasReadsBefore} is false for it. */
     public void onReadsBefore(Answer answer) {
         ClientWrite origin = submissions.originOf(answer);
         Connection connection = requestOf(origin).connection();
@@ -404,10 +422,11 @@ public final class RequestOrder {
             if (answer.outcome() != null && connection.requests().isClickHouse()) {
                 failMissedReads(requestOf(origin), overtaken, answer.zxid());
             } else {
-                close.accept(connection); // The read has missed its place in the history.
+                close.accept(connection); // The read can no longer be served in order.
             }
         }
-        // The batch stays in memory until the slowest loop has passed it, and no limit counts these reads any more.
+        // The batch stays in memory until the slowest loop has passed it, and no memory limit accounts for these reads
+        // any more.
         overtaken.clear();
         if (!answer.readsBefore().isEmpty()) {
             answer.readsBefore().clear();
@@ -415,8 +434,8 @@ public final class RequestOrder {
     }
 
     /**
-     * ClickHouse loses its session with its connection, but retries after ConnectionLoss. Other clients need the real event: after this error
-     * Curator waits for a reconnect.
+     * Fails the missed reads with ConnectionLoss, for ClickHouse only. ClickHouse loses its session when its connection closes, but retries
+     * after ConnectionLoss. Other clients need a real disconnect, because Curator waits for a reconnect after this error.
      */
     private void failMissedReads(Request write, List<DeferredRead> overtaken, long zxid) {
         long zxidBefore = write.type() == OpCode.SYNC ? zxid : zxid - 1;
@@ -482,7 +501,7 @@ public final class RequestOrder {
         respondToWrites(connection);
     }
 
-    /** Responds to the oldest writes, up to the first that has no answer. */
+    /** Responds to the oldest writes, up to the first write that has no result yet. */
     private void respondToWrites(Connection connection) {
         RequestQueue queue = connection.requests();
         while (queue.firstInFlight() != null && queue.firstInFlight().answer() != null) {

@@ -26,10 +26,10 @@ public final class RequestThrottle {
     private final ArrayDeque<Request> queue = new ArrayDeque<>();
     private RequestThrottleOptions options;
 
-    /** The wait of the request at the head is already in the metrics. */
+    /** True if the metrics already count the wait of the request at the head of the queue. */
     private boolean headCounted;
 
-    /** @param next takes the admitted requests, including the writes of connections that have closed meanwhile */
+    /** @param next receives the admitted requests, including the writes of connections that have closed meanwhile */
     public RequestThrottle(
             RequestThrottleOptions options,
             FlowControl flow,

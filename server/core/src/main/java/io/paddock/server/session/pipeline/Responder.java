@@ -41,9 +41,9 @@ public final class Responder {
     /** The outcome of an attempt to serve a read. */
     enum Result {
         RESPONDED,
-        /** It would hold the tree lock for too long, and must be {@linkplain #capture captured}. */
+        /** The read would hold the tree lock for too long, and must be {@linkplain #capture captured}. */
         LONG,
-        /** Other event loops are building huge responses. */
+        /** The read must wait for memory, because other event loops are building huge responses. */
         NO_MEMORY,
         /** There is no memory for the watches of a setWatches, so the connection must be closed. */
         WATCHES_REFUSED
@@ -116,7 +116,7 @@ public final class Responder {
                         : nodes.mayBeLarge(request.body()) || writeReports.mayBeLarge(request));
     }
 
-    /** Responds to a write that the replica has answered. */
+    /** Responds to a write whose result has arrived from the replica. */
     void write(Request write) {
         watches.releaseEvents(write.connection());
         Answer answer = write.answer();
@@ -138,7 +138,7 @@ public final class Responder {
         }
     }
 
-    /** A failed multi has the error in one of its parts. The parts before that one have 0. */
+    /** Returns the first error of an outcome. In a failed multi, one part has the error and the parts before it have 0. */
     private static int firstError(Outcome outcome) {
         int err = outcome.err();
         List<Outcome> parts = outcome.parts();
@@ -154,12 +154,15 @@ public final class Responder {
         }
     }
 
-    /** Needs no tree. */
+    /** Returns true if the connection has parked watches to resume. Does not need the tree lock. */
     boolean mayResumeWatches(Request request) {
         return watches.mayResumeParked(request);
     }
 
-    /** A client that keeps writing sends neither a read nor a ping that would resume its parked watches. Requires the tree lock. */
+    /**
+     * Resumes parked watches before a write, because a client that only writes sends no read or ping that would resume them. Requires the
+     * tree lock.
+     */
     void resumeWatches(Request write) {
         watches.resumeParked(write, outbox.of(write.connection()).buffer());
     }
@@ -190,7 +193,7 @@ public final class Responder {
         return nodes.capture(read.body());
     }
 
-    /** Responds to a long read from its image. Needs no tree. */
+    /** Responds to a long read from its image. Does not need the tree lock. */
     Result read(Request read, TreeView.Image image, FlowControl flow) {
         return new Responder(this, image).read(read, outbox.of(read.connection()), flow, false);
     }
@@ -205,7 +208,10 @@ public final class Responder {
         return result;
     }
 
-    /** A huge response needs memory that all event loops share. Its buffer is allocated once, because a buffer that doubles as it grows takes three times the response. */
+    /**
+     * Serves a huge response, which needs memory that all event loops share. The buffer is allocated at its full size, because growing it
+     * by doubling would need three times the size of the response.
+     */
     private Result readHuge(Request read, Output output, FlowControl flow) {
         long expectedBytes = nodes.expectedBytes(read.body());
         int bytesMax = limits.responseBytesMax().applyAsInt(tree.heapBytes());
@@ -228,14 +234,17 @@ public final class Responder {
         return Result.RESPONDED;
     }
 
-    /** Paddock's TreeCache, also that of earlier releases, splits its multiRead after MarshallingError. ClickHouse would repeat the same request. */
+    /**
+     * Returns the error for a response that is too large. Paddock's TreeCache, including that of earlier releases, splits its multiRead
+     * after MarshallingError. ClickHouse would repeat the same request after that error.
+     */
     private static ErrorCode tooLarge(ClientRequest read) {
         return read instanceof MultiRead multi && !multi.keeperDialect()
                 ? ErrorCode.MARSHALLING_ERROR
                 : ErrorCode.BAD_ARGUMENTS;
     }
 
-    /** Responds to a deferred read with what the replica has found. Needs no tree. */
+    /** Responds to a deferred read with the result of the replica's lookup. Does not need the tree lock. */
     void deferredRead(Request read, DeferredRead.Result found) {
         respond(read, outbox.of(read.connection()), found, Integer.MAX_VALUE);
     }
@@ -292,8 +301,9 @@ public final class Responder {
     }
 
     /**
-     * A client restores its watches in several requests, and takes the zxid of each response as the newest that it has seen. This response sets that
-     * zxid back. Otherwise the next server would not report the changes that the remaining watches have missed.
+     * Refuses a setWatches request. A client restores its watches in several requests, and adopts the zxid of each response as its last
+     * seen zxid. This response resets that zxid to its earlier value. Otherwise the next server would not report the changes that the
+     * remaining watches have missed.
      */
     private void refuseRestore(Request request, SetWatches set, WireOutput out) {
         int err = request.connection().errorCode(watches.restoreRefusal().code());

@@ -7,13 +7,14 @@ import java.util.function.LongToIntFunction;
 /**
  * Limits on the responses of one event loop.
  *
- * @param frameBytesMax the longest frame that a client with this server's {@code jute.maxbuffer} accepts; a longer response is sent and logged
+ * @param frameBytesMax the longest frame that a client with this server's {@code jute.maxbuffer} accepts; a longer response is sent and
+ *     logged
  * @param multiReadBytesMax bounds one multiRead response, and the unexpected growth of all deferred reads
- * @param multiReadLimits what the operator has configured in addition
- * @param responseBytesMax bounds any response, given the heap that the tree takes
- * @param listingCacheBytes for the encoded child lists that the loop keeps
+ * @param multiReadLimits additional limits that the operator has configured
+ * @param responseBytesMax bounds any response, given the heap usage of the tree
+ * @param listingCacheBytes the size of the loop's cache of encoded child lists
  * @param lockedVisitsMax a read that may visit more znodes is served from an image, outside the tree lock
- * @param spareDeferredBytes what all loops may borrow for the responses of deferred reads
+ * @param spareDeferredBytes the pool that all loops borrow from for the responses of deferred reads
  */
 public record ResponseLimits(
         int frameBytesMax,
@@ -24,6 +25,6 @@ public record ResponseLimits(
         int lockedVisitsMax,
         SharedPool spareDeferredBytes) {
 
-    /** Visiting this many znodes takes some milliseconds, which is far more than taking an image. */
+    /** Visiting this many znodes takes a few milliseconds, which is far longer than capturing an image. */
     public static final int LOCKED_VISITS_MAX = 1 << 16;
 }

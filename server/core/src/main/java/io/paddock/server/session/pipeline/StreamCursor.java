@@ -13,9 +13,9 @@ import java.util.List;
 /**
  * A shard's position in the stream of {@link Applied} batches. It reports events and the results of writes in zxid order.
  *
- * <p>The events of one batch are its changes times their watchers, and can exceed the heap. So the cursor stops, even within a batch, when there are
- * enough events for a flush. The shard is then <em>behind</em>: the tree shows changes that watchers have not seen, so no read may be served. Writes and
- * connect requests are still submitted, and a ping with nothing before it is still answered.
+ * <p>One batch causes an event for each change and watcher, and these events may not fit into the heap. So the cursor stops, even within a
+ * batch, when there are enough events for a flush. The shard is then <em>behind</em>: the tree shows changes that watchers have not seen,
+ * so no read may be served. Writes and connect requests are still submitted, and a ping at the head of its queue still gets a response.
  *
  * <p>Owned by the event loop.
  */
@@ -25,17 +25,20 @@ public final class StreamCursor {
     public interface Listener {
         void onSessionOpened(SessionOpened session);
 
-        /** Returns true if the answer belongs to a write of this shard that has overtaken reads, until {@link #onReadsBefore} is called for it. */
+        /**
+         * Returns true if the {@link Answer} belongs to a write of this shard that has overtaken reads, until {@link #onReadsBefore} is
+         * called for it.
+         */
         boolean hasReadsBefore(Answer answer);
 
-        /** All events before the answer's transaction are sent, and none of that transaction. */
+        /** Called when all events before the write's transaction have been sent, and before any event of that transaction. */
         void onReadsBefore(Answer answer);
 
         void onAnswer(Answer answer);
 
         void onSessionClosed(long sessionId);
 
-        /** Comes before the answers of its batch, which may close the connection earlier than {@link #onRevoked}. */
+        /** Called before the write results of the same batch, which may close the connection before {@link #onRevoked} is called. */
         void onRevocationAhead(Revocation revocation);
 
         void onRevoked(Revocation revocation);
@@ -43,7 +46,7 @@ public final class StreamCursor {
         void onPassed(Applied batch);
     }
 
-    /** What the batches ahead may keep in memory while the shard is behind: about 200,000 changes. */
+    /** The limit on the memory of unprocessed batches while the shard is behind: about 200,000 changes. */
     public static final long AHEAD_BYTES_MAX = 32 << 20;
 
     /** How long reads may wait for events: a third of the usual session timeout. */
@@ -78,7 +81,7 @@ public final class StreamCursor {
         this.events = events;
     }
 
-    /** The zxid up to which all events are sent. Nothing later has been answered. */
+    /** Returns the zxid up to which all events have been sent. No response with a later zxid has been sent. */
     long deliveredZxid() {
         return behind ? batch.changes().get(changesDone).zxid() - 1 : batch.lastZxid();
     }
@@ -101,7 +104,10 @@ public final class StreamCursor {
         return !behind && batch.next() == null;
     }
 
-    /** Enters at most this many further batches. It finds a batch before it asks the gate, so it never enters a batch of a later term. */
+    /**
+     * Processes at most this many further batches. The cursor fetches a batch before it checks the {@link ReadGate}, so it never enters a
+     * batch of a later term.
+     */
     public void advance(int batchesMax, Listener listener) {
         boolean wasBehind = behind;
         if (wasBehind) {
@@ -144,7 +150,10 @@ public final class StreamCursor {
         }
     }
 
-    /** For each transaction: the reads that its write has overtaken, then its events, then its response. So no client's view goes back in time. */
+    /**
+     * Delivers each transaction in this order: the reads that its write has overtaken, its events, and its response. So no client's view
+     * goes back in time.
+     */
     private boolean tryDeliverTransactions(Listener listener) {
         List<Answer> answers = batch.answers();
         while (answersDone < answers.size()) {

@@ -16,7 +16,7 @@ import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what an event loop asks of the replica, and submits it in batches. Owned by that loop. */
+/** Collects an event loop's requests to the replica, and submits them in batches. Owned by that loop. */
 public final class Submissions {
 
     private final Submission.Port replica;
@@ -28,7 +28,7 @@ public final class Submissions {
     private final WriteBatcher batcher = new WriteBatcher();
     private List<Submission> batch = new ArrayList<>();
 
-    /** The batch must not wait for more writes. */
+    /** True if the batch must not wait for more writes. */
     private boolean urgent;
 
     public Submissions(
@@ -60,7 +60,7 @@ public final class Submissions {
         flow.onWriteSubmitted();
     }
 
-    /** Returns the origin of an answer to a write of this loop; null for any other answer. */
+    /** Returns the origin of the {@link Answer} if it belongs to a write of this loop, or else null. */
     ClientWrite originOf(Answer answer) {
         return answer.origin() instanceof ClientWrite write && write.comesFrom(loop) ? write : null;
     }
@@ -107,7 +107,7 @@ public final class Submissions {
         replica.submit(full);
     }
 
-    /** When to call {@link #flush} again; 0 if there is no need. */
+    /** Returns when to call {@link #flush} again, or 0 if nothing is waiting. */
     public long deadlineNanos() {
         return batch.isEmpty() ? 0 : urgent ? clock.nanos() | 1 : batcher.deadlineNanos();
     }

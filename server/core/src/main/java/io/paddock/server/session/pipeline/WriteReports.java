@@ -45,7 +45,10 @@ record WriteReports(Tree tree, WriteResults results, AnswerAudit audit) {
                 : outcome.path() == null || grants.showsCreated(outcome.path());
     }
 
-    /** Without a marker, the write may still be on its way. And the results of a session are dropped when it ends. */
+    /**
+     * The result is unknown without a session marker, because the write may still be in flight. It is also unknown after the session has
+     * ended, because its results are dropped then.
+     */
     private WriteResults.Report report(Connection connection, GetWriteResult write) {
         long sessionId = connection.sessionId();
         return connection.requests().tracksWrites() && tree.sessions().containsKey(sessionId)
