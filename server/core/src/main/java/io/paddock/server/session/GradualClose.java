@@ -8,7 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Closes some connections of one shard so that their clients move to other servers with as few failed requests as possible. The sessions stay.
+ * Closes some connections of one shard so that their clients move to other servers with as few failed requests as possible. The sessions
+ * remain open.
  *
  * <p>The connections become due one after the other within a window, so that the other servers do not get all reconnects at once. Then:
  *
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  *   <li>After {@link #RESPONSE_WAIT_MS} it closes in any case.
  * </ol>
  *
- * <p>Several of these may run on one shard, also with the same connections. Owned by the event loop.
+ * <p>Several instances may run on one shard, even for the same connections. Owned by the event loop.
  */
 public final class GradualClose {
 
@@ -57,7 +58,7 @@ public final class GradualClose {
     private int closed;
     private long lastClosedMs;
 
-    /** Closed connections whose clients have not closed their end. */
+    /** The number of closed connections whose clients have not closed their end yet. */
     private int lingering;
 
     GradualClose(List<Connection> chosen, long windowMs, ShardClock clock, Consumer<Connection> disconnect) {
@@ -68,7 +69,7 @@ public final class GradualClose {
         this.disconnect = disconnect;
     }
 
-    /** Picks among the connections that have or want a session, from the oldest to the newest. */
+    /** Selects from the connections that have or are requesting a session, from the oldest to the newest. */
     static List<Connection> choose(Iterable<Connection> connections, BooleanSupplier picks) {
         List<Connection> chosen = new ArrayList<>();
         for (Connection connection : connections) {
@@ -113,7 +114,7 @@ public final class GradualClose {
         return true;
     }
 
-    /** The connections closed so far, without those that have closed for another reason. */
+    /** Returns the number of connections closed so far, excluding those that closed for another reason. */
     public int closed() {
         return closed;
     }

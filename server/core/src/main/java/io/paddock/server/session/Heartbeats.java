@@ -29,7 +29,7 @@ final class Heartbeats {
         this.ready = ready;
     }
 
-    /** Keeps the connection's activity for the next report. */
+    /** Records the connection's activity for the next report. */
     void collect(Connection connection) {
         if (connection.sessionId() != 0 && connection.takeActivity()) {
             sessionIds.add(connection.sessionId());
@@ -41,7 +41,7 @@ final class Heartbeats {
     Submission.Touched report(Collection<Connection> connections, List<Long> resumingSessions) {
         long nowMs = clock.nowMs();
         for (Connection connection : connections) {
-            // The client's pings may be behind requests that the server does not read yet.
+            // The client's pings may be queued after requests that the server is not reading yet.
             if (connection.credit().checkProgress() || flow.isStopped() || waitsForThisServer(connection)) {
                 connection.presumeActive(nowMs);
             }

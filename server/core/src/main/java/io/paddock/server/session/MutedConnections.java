@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The connections whose {@link ResponseLease} has run out. They stay open and their writes are still submitted, but their output waits until a leader
- * confirms their sessions again. The replica does not signal that, so the shard polls.
+ * The connections whose {@link ResponseLease} has expired. They stay open and their writes are still submitted, but their output waits
+ * until a leader confirms their sessions again. The replica does not signal that, so the shard polls.
  *
  * <p>Owned by the event loop.
  */
@@ -20,7 +20,10 @@ final class MutedConnections {
 
     private static final long POLL_NANOS = 10_000_000;
 
-    /** Reads wait while a connection is muted, but watch events cannot. All connections together may withhold this many of a loop's buffers. */
+    /**
+     * Limits the withheld output of all muted connections, as a multiple of the loop's buffer size. Reads wait while a connection is muted,
+     * but watch events still accumulate.
+     */
     private static final int LOOP_BUFFERS_MAX = 4;
 
     private final ShardClock clock;
@@ -49,12 +52,15 @@ final class MutedConnections {
         return false;
     }
 
-    /** When to call {@link #poll}; 0 if there is no need. */
+    /** Returns when to call {@link #poll}, or 0 if no connection is muted. */
     long deadlineNanos() {
         return muted.isEmpty() ? 0 : nextPollNanos | 1;
     }
 
-    /** Unmutes the connections whose lease was extended. If the others withhold too much, it closes those with at least the average. */
+    /**
+     * Unmutes the connections whose lease was extended. If the remaining connections have too much unsent output in total, closes those
+     * that have at least the average amount.
+     */
     void poll(Consumer<Connection> onUnmuted, Consumer<Connection> close) {
         if (muted.isEmpty() || clock.nanos() - nextPollNanos < 0) {
             return;

@@ -9,18 +9,21 @@ import io.paddock.server.session.pipeline.RequestOrder;
 import io.paddock.server.session.pipeline.StreamCursor;
 
 /**
- * Does the work that is ready in a shard. It first does what needs no tree, so a loop with only writes neither waits for the replica nor delays it.
- * Then it takes the tree lock, follows the stream to its end, and serves reads within the {@link WorkBudget}. It finishes a long read after it has
- * released the lock.
+ * Runs the pending work of a shard. It first does the work that does not need the tree, so a loop with only writes neither waits for the
+ * replica nor delays it. Then it takes the tree lock, follows the stream to its end, and serves reads within the {@link WorkBudget}. It
+ * finishes a long read after it has released the lock.
  *
  * <p>Owned by the event loop.
  */
 final class Scheduler {
 
-    /** A loop that is further behind follows the rest under the lock, where the stream cannot grow. */
+    /**
+     * The number of batches to process before taking the tree lock. The loop processes any further batches under the lock, where the stream
+     * cannot grow.
+     */
     private static final int BATCHES_BEFORE_LOCK = 4;
 
-    /** Large reads come first in one of this many lock holds, because small reads can fill all the others. */
+    /** Large reads are served first once in this many lock holds, because small reads could otherwise use up every lock hold. */
     private static final int LARGE_READ_PERIOD = 4;
 
     private final ReadGate gate;
@@ -58,7 +61,7 @@ final class Scheduler {
      * @param overloaded the previous burst left work undone, so small reads get priority
      */
     void run(boolean overloaded) {
-        if (!cursor.isBehind()) { // A cursor that is behind continues under the lock, which slows the stream.
+        if (!cursor.isBehind()) { // A lagging cursor advances only under the lock, which slows the stream.
             cursor.advance(BATCHES_BEFORE_LOCK, stream);
         }
         while (ready.size() > 0 && !needsTree(ready.peek()) && gate.isOpen()) {
@@ -74,8 +77,8 @@ final class Scheduler {
                 gate.leave();
             }
             if (order.finishLongRead()) {
-                // The replica has not woken this loop for the new watches. The read's connection is ready, so the next
-                // run finds those batches.
+                // The replica did not wake this loop for batches that trigger the new watches. The read's connection is
+                // in the ready queue, so the next run processes those batches.
                 wakeFilter.publish();
             }
         }
@@ -87,7 +90,7 @@ final class Scheduler {
 
     private void runLocked(boolean overloaded) {
         cursor.advance(Integer.MAX_VALUE, stream);
-        if (!gate.isOpen()) { // Asked after the cursor has moved: the end of the term may have cut the stream short.
+        if (!gate.isOpen()) { // Check after advancing the cursor: the end of the term may have cut the stream short.
             ready.clear();
             return;
         }
