@@ -5,11 +5,11 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * What a server, or a whole ensemble, can store. On the wire: int64 treeBytes, int32 disk level. The window is optional, so each packet
- * appends it at its end.
+ * The storage capacity of a server or of a whole ensemble. On the wire: int64 treeBytes, int32 disk level. The window is optional, so it is
+ * written separately at the end of a packet.
  *
  * @param treeBytes the limit on the tree's estimated heap, or {@link #NO_LIMIT}
- * @param windowBytes how much a server's disk can take before the next acknowledgement, or {@link #NO_LIMIT}; an ensemble has no window
+ * @param windowBytes how much a server's disk can accept before the next acknowledgement, or {@link #NO_LIMIT}; an ensemble has no window
  */
 public record Capacity(long treeBytes, DiskLevel disk, long windowBytes) {
 
@@ -23,7 +23,7 @@ public record Capacity(long treeBytes, DiskLevel disk, long windowBytes) {
         this(treeBytes, disk, NO_LIMIT);
     }
 
-    /** Throws {@link MalformedRecord}. A level that a later release has added counts as the worst one. */
+    /** Throws {@link MalformedRecord} for invalid input. An unknown disk level from a later release counts as the worst level. */
     public static Capacity read(WireInput in) {
         long treeBytes = in.int64();
         int level = in.int32();
@@ -42,7 +42,7 @@ public record Capacity(long treeBytes, DiskLevel disk, long windowBytes) {
         return windowBytes != NO_LIMIT;
     }
 
-    /** Returns this capacity with the window that follows in the input. A window that is missing or not positive is no limit. */
+    /** Reads the optional window from the input, and returns this capacity with that window. A missing or non-positive window means no limit. */
     public Capacity readWindow(WireInput in) {
         long bytes = in.remaining() >= Long.BYTES ? in.int64() : 0;
         return new Capacity(treeBytes, disk, bytes > 0 ? bytes : NO_LIMIT);

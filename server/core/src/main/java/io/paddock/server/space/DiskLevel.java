@@ -1,6 +1,9 @@
 package io.paddock.server.space;
 
-/** What a disk still has space for. A later constant means less space. The order is part of the protocol between servers. */
+/**
+ * How full a disk is, which determines the writes that are allowed. A later constant means less space. The order is part of the protocol
+ * between servers.
+ */
 public enum DiskLevel {
     NORMAL,
     /** Requests that grow the tree are refused, except for small ephemeral znodes. */

@@ -13,8 +13,8 @@ public record DiskUsage(Volume data, Volume log) {
     /**
      * One file system.
      *
-     * @param freeBytes what this process may still write
-     * @param totalBytes 0 if the size is unknown; the other values then mean nothing
+     * @param freeBytes the space available to this process
+     * @param totalBytes 0 if the size is unknown; the other values are then meaningless
      * @param reserveBytes growth is refused below this much free space; 0 if the reserve is disabled
      * @param low whether the server warns about this file system, which it does before the level changes
      */
@@ -23,7 +23,7 @@ public record DiskUsage(Volume data, Volume log) {
         public static final Volume UNKNOWN = new Volume(0, 0, 0, false, DiskLevel.NORMAL);
     }
 
-    /** The worse of both levels. */
+    /** Returns the worse of the two volumes' levels. */
     public DiskLevel level() {
         return log.level.isWorseThan(data.level) ? log.level : data.level;
     }

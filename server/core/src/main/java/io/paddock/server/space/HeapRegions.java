@@ -1,9 +1,12 @@
 package io.paddock.server.space;
 
-/** Estimates what G1 allocates for a large array. Tree and queues both hold values of up to 1 MB, which can take twice their length. */
+/**
+ * Estimates the heap that G1 allocates for a large array. The tree and the queues hold values of up to 1 MB, which can occupy twice their
+ * length.
+ */
 public final class HeapRegions {
 
-    /** G1's smallest region. Larger regions waste no more. */
+    /** The size of G1's smallest region. Larger regions do not waste more space. */
     private static final int REGION_BYTES = 1 << 20;
 
     /** Shorter arrays waste at most 3 % of a region. */
@@ -13,7 +16,10 @@ public final class HeapRegions {
 
     private HeapRegions() {}
 
-    /** A region holds only whole arrays, and an array above half a region gets regions of its own. A short array counts with its length. */
+    /**
+     * Returns the heap that an array occupies. A region holds only whole arrays, and an array larger than half a region gets regions of its
+     * own. For a short array the result is its length.
+     */
     public static long bytesOfArray(long length) {
         if (length <= LONG_ARRAY_BYTES) {
             return length;

@@ -3,11 +3,11 @@ package io.paddock.server.space;
 import io.paddock.common.ErrorCode;
 
 /**
- * The space limits of one server. The last three apply while it leads.
+ * The space limits of one server. The last three components apply only while the server is the leader.
  *
  * @param treeBytes see {@link Capacity#treeBytes}
  * @param uncommittedBytes a leader delays writes while this much is proposed and not committed
- * @param error what a refused request fails with
+ * @param error the error code for a refused request
  */
 public record SpaceOptions(
         long treeBytes, long uncommittedBytes, int ephemeralsPerSession, int childrenPerZnode, ErrorCode error) {

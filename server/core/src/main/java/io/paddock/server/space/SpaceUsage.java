@@ -1,11 +1,12 @@
 package io.paddock.server.space;
 
 /**
- * The space of one server at one moment.
+ * The space usage and limits of one server at one moment.
  *
  * @param treeBytes the tree's estimated heap
  * @param own this server's capacity
- * @param enforced what the leader enforces; null without a leader, and under a leader that has no space limit (ZooKeeper or an older release)
+ * @param enforced the capacity that the leader enforces; null without a leader, and under a leader that has no space limit (ZooKeeper or an
+ *     older release)
  * @param logHasSlack see {@link LogLimit#hasSlack}
  */
 public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced, boolean logHasSlack) {
@@ -14,7 +15,7 @@ public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced, boolea
         this(treeBytes, own, enforced, false);
     }
 
-    /** The limit to show beside {@link #treeBytes}. */
+    /** Returns the limit to display next to {@link #treeBytes}. */
     public long treeLimitBytes() {
         return Math.min(own.treeBytes(), enforced == null ? Capacity.NO_LIMIT : enforced.treeBytes());
     }
@@ -24,12 +25,15 @@ public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced, boolea
         return enforced != null && enforced.treeBytes() != Capacity.NO_LIMIT && enforced.treeBytes() <= own.treeBytes();
     }
 
-    /** The tree counts as full from 99 % on, because the last request that fits leaves a gap. */
+    /**
+     * Returns true if the leader refuses growth. The tree counts as full at 99 % of the limit, because the last request that fits rarely
+     * fills it exactly.
+     */
     public boolean refusesGrowth() {
         return enforced != null && (enforced.disk() != DiskLevel.NORMAL || treeBytes >= enforced.treeBytes() * 0.99);
     }
 
-    /** Whether sessions and failed deletes may be taking the space of the deletes. */
+    /** Returns true if session transactions and failed deletes may use up the disk space that is reserved for deletes. */
     public boolean isLogScarce() {
         return allowsOnlyDeletes() && !logHasSlack;
     }
