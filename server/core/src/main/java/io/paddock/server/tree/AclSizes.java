@@ -9,20 +9,20 @@ import java.util.List;
 /** Computes the size of an ACL in bytes, encoded and on the heap. */
 public final class AclSizes {
 
-    /** Its permissions, and the lengths of two strings. */
+    /** The fixed part of an encoded entry: the permissions, and the lengths of the scheme and the ID. */
     private static final int ENCODED_ENTRY_BYTES = 3 * Integer.BYTES;
 
     /** The entry itself, and the reference to it. */
     private static final int HEAP_ENTRY_BYTES = 28;
 
-    /** An identity, the string of its id, and the head of that one's array. Schemes are shared. */
+    /** An identity object, the string of its ID, and the header of that string's array. Scheme strings are shared. */
     private static final int HEAP_IDENTITY_BYTES = 64;
 
     private static final int HEAP_LIST_BYTES = 40;
 
     private AclSizes() {}
 
-    /** What {@link Acl#writeList} writes if all is ASCII. The list may be null. */
+    /** Returns the number of bytes that {@link Acl#writeList} writes if all characters are ASCII. The list may be null. */
     public static long encoded(List<Acl> list) {
         long bytes = Integer.BYTES;
         for (int i = 0; list != null && i < list.size(); i++) {
@@ -32,8 +32,8 @@ public final class AclSizes {
         return bytes;
     }
 
-    /** What it writes besides, for other characters. This looks at each of them. */
-    @SuppressWarnings("ReferenceEquality") // An equal one is looked at, with the same result.
+    /** Returns the additional bytes that non-ASCII characters need, beyond {@link #encoded}. Scans every character. */
+    @SuppressWarnings("ReferenceEquality") // Only a shortcut: an equal identity gives the same result.
     public static long beyondAscii(List<Acl> list) {
         long bytes = 0;
         for (int i = 0; i < list.size(); i++) {
@@ -53,8 +53,8 @@ public final class AclSizes {
         return text == null ? 0 : text.length();
     }
 
-    /** Of one that was decoded, about. */
-    @SuppressWarnings("ReferenceEquality") // That very object takes no room.
+    /** Returns the approximate heap usage of a decoded ACL. */
+    @SuppressWarnings("ReferenceEquality") // Only the shared instance needs no extra heap.
     static long heap(List<Acl> list) {
         long bytes = HEAP_LIST_BYTES + (long) HEAP_ENTRY_BYTES * list.size();
         for (int i = 0; i < list.size(); i++) {

@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Finds a position among the children of a znode, which are linked in czxid order, and reads on from there.
+ * Finds a position among the children of a znode, which are linked in czxid order, and iterates from there.
  *
- * <p>The list has no index, which would cost memory for every znode. Instead, each step of a search also samples one znode of the whole tree, and
- * jumps to it if it is a sibling nearer to the target. After s samples about N/s children remain in a tree of N znodes. So a search takes about
- * sqrt(N) steps, and never more than a plain walk.
+ * <p>The list has no index, which would cost memory for every znode. Instead, each step of a search also samples one znode of the whole
+ * tree, and jumps to it if it is a sibling nearer to the target. After s samples about N/s children remain in a tree of N znodes. So a
+ * search takes about sqrt(N) steps, and never more than a plain walk.
  *
- * <p>For one thread at a time, which holds the tree lock.
+ * <p>Used by one thread at a time, under the tree lock.
  */
 public final class ChildCursor {
 

@@ -4,8 +4,8 @@ import io.paddock.common.wire.WireOutput;
 import java.util.function.Consumer;
 
 /**
- * The children of one znode at one moment. Encoding millions of names takes too long for the tree lock, so an event loop does it after it has released
- * the lock. Immutable. The thread that took it must close it, once.
+ * The children of one znode at one moment. Encoding millions of names takes too long for the tree lock, so an event loop does it after it
+ * has released the lock. Immutable. The thread that created the capture must close it exactly once.
  */
 public final class ChildrenCapture implements AutoCloseable {
 
@@ -28,7 +28,7 @@ public final class ChildrenCapture implements AutoCloseable {
         return length;
     }
 
-    /** Encodes what {@link Tree#writeChildren} would have written, in pieces. A piece is valid only during its call. */
+    /** Encodes the same bytes as {@link Tree#writeChildren}, in pieces. A piece is valid only during the consumer's call. */
     public void encode(Consumer<Slice> pieces) {
         WireOutput out = new WireOutput(PIECE_BYTES).int32(znodes.childCount(parent));
         for (int child = znodes.firstChild(parent); child != Znodes.NONE; child = znodes.nextSibling(child)) {

@@ -12,27 +12,30 @@ import java.util.zip.CRC32;
  */
 final class Digester {
 
-    /** Path and data that are longer together are summed where they lie. With the stat it is a multiple of eight, which leaves least to the bytewise end. */
+    /**
+     * If path and data together are longer than this, they are checksummed in place. This size plus the stat is a multiple of 8, which
+     * minimizes the bytes that the CRC processes one by one.
+     */
     static final int JOINED_BYTES_MAX = 1020;
 
-    /** The digest has the pzxid third, where a snapshot has it last. */
+    /** The offset of the pzxid in the digest's input. It is the third field there, but the last field in a snapshot. */
     private static final int PZXID = StatPersisted.CTIME;
 
     private static final int MOVED = Long.BYTES;
 
     private final CRC32 crc = new CRC32();
 
-    /** The stat lies at its end, with path and data just before. */
+    /** The stat is at the end of this array, directly preceded by the path and the data. */
     private final byte[] joined = new byte[JOINED_BYTES_MAX + StatPersisted.BYTES];
 
-    /** The next znode has the {@link StatPersisted} that is encoded there. */
+    /** Sets the stat for the next digest from an encoded {@link StatPersisted}. */
     void stat(byte[] in, int from) {
         System.arraycopy(in, from, joined, JOINED_BYTES_MAX, PZXID);
         System.arraycopy(in, from + StatPersisted.PZXID, joined, JOINED_BYTES_MAX + PZXID, Long.BYTES);
         System.arraycopy(in, from + PZXID, joined, JOINED_BYTES_MAX + PZXID + MOVED, StatPersisted.PZXID - PZXID);
     }
 
-    /** The next znode has the stat of this one, with that family. */
+    /** Sets the stat for the next digest from the znode, with the given cversion and pzxid. */
     void stat(Znode znode, int cversion, long pzxid) {
         BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.OWNER, znode.owner);
         BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.AVERSION, znode.aversion);
@@ -45,7 +48,7 @@ final class Digester {
         BigEndian.setInt64(joined, JOINED_BYTES_MAX + StatPersisted.CZXID, znode.czxid);
     }
 
-    /** Of the znode whose stat was given last; unsigned. The array of empty data may be null. */
+    /** Returns the unsigned digest of the path, the data and the stat that was set last. The data array may be null if the data is empty. */
     int digest(byte[] pathIn, int path, int pathLength, byte[] dataIn, int data, int dataLength) {
         crc.reset();
         int from = JOINED_BYTES_MAX;

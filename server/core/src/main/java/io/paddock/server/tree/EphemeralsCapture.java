@@ -21,7 +21,7 @@ public final class EphemeralsCapture implements AutoCloseable {
         this.bySession = bySession;
     }
 
-    /** By session, in order of creation. */
+    /** Returns the paths of each session's ephemerals, in order of creation. */
     public Map<Long, List<String>> paths() {
         Map<Long, List<String>> paths = new LinkedHashMap<>();
         bySession.forEach((session, owned) -> paths.put(

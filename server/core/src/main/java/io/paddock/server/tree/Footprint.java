@@ -7,24 +7,24 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Estimates the heap that the parts of a tree take, with compressed object references. The estimate depends only on the content, so all servers
- * compute the same. It errs on the high side, because the space limit relies on it.
+ * Estimates the heap usage of the parts of a tree, with compressed object references. The estimate depends only on the content, so all
+ * servers compute the same value. It errs on the high side, because the space limit relies on it.
  */
 public final class Footprint {
 
     /** The record of a znode that has, or once had, children. */
     public static final int PARENT_BYTES = 32;
 
-    /** A session in the tree, in the leader's expiry table, in the ages and in a snapshot's copy. */
+    /** A session's entries in the tree, the leader's expiry table, the table of session ages, and a snapshot's copy. */
     public static final int SESSION_BYTES = 256;
 
-    /** The stat of a znode that was changed. It counts from the start, so that a write of equal length never grows the tree. */
+    /** The stat of a modified znode. It is counted from the znode's creation, so that a write of equal length never grows the tree. */
     private static final int STAT_BYTES = 42;
 
     /** The array's header and padding, the reference to the array, the znode's columns and its slot in the index. */
     private static final int INDEX_BYTES = 60;
 
-    /** The owner in the array, and the znode's place in the owner's set. */
+    /** The owner field in the znode's array, and the znode's entry in the owner's set. */
     private static final int OWNER_BYTES = 32;
 
     /** An ACL's entry in the table, and in the map that is built while a snapshot is written or read. */
@@ -33,7 +33,10 @@ public final class Footprint {
     /** A quota's limits and usage, its entry in the table, and the object of its path. */
     private static final int QUOTA_BYTES = 200;
 
-    /** The longest text that a server writes into a quota's stats znode. It counts from the start, because no request pays for that write. */
+    /**
+     * The longest text that a server writes into a quota's stats znode. It is counted from the znode's creation, because no request is
+     * charged for that write.
+     */
     private static final int QUOTA_STATS_BYTES = 48;
 
     private Footprint() {}
@@ -42,25 +45,25 @@ public final class Footprint {
         return ofZnode(path.utf8(), path.lastSlash() + 1, path.length(), dataBytes, owned);
     }
 
-    /** The znode's name is that range of the array. */
+    /** Estimates a znode whose name is the given range of the array. */
     static long ofZnode(byte[] name, int from, int to, int dataBytes, boolean owned) {
         boolean isStats = isNamed(Quotas.STATS, name, from, to);
         return ofZnode(to - from, isStats ? Math.max(dataBytes, QUOTA_STATS_BYTES) : dataBytes, owned);
     }
 
-    /** Whether the znode has the name of those in which servers publish a quota's usage. */
+    /** Returns true if the znode has the name of a quota's stats znode, in which servers publish the quota's usage. */
     public static boolean isQuotaStats(Path path) {
         return isNamed(Quotas.STATS, path.utf8(), path.lastSlash() + 1, path.length());
     }
 
-    /** What a quota takes beside its limits znode, which has that path. Returns 0 for other znodes. */
+    /** Returns the additional heap usage of a quota if the path is that of its limits znode, or else 0. */
     public static long ofQuota(Path path) {
         boolean isLimits = isNamed(Quotas.LIMITS, path.utf8(), path.lastSlash() + 1, path.length())
                 && path.startsWith("/zookeeper/quota/");
         return isLimits ? ofQuota(path.length()) : 0;
     }
 
-    /** Unlike a znode, a quota keeps its whole path. */
+    /** Unlike a znode, a quota stores its whole path. */
     static long ofQuota(int limitsPathBytes) {
         return QUOTA_BYTES + HeapRegions.bytesOfArray(limitsPathBytes);
     }

@@ -10,17 +10,17 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Slice(byte[] in, int from, int length) {
-    /** All of that array, which may be null. */
+    /** Returns a slice of the whole array, which may be null. */
     public static Slice of(byte[] data) {
         return new Slice(data, 0, data == null ? 0 : data.length);
     }
 
-    /** The array itself if this is all of it, else a copy; null if the data is null. */
+    /** Returns the array itself if the slice covers all of it, or else a copy of the range. Returns null if the data is null. */
     public byte[] toArray() {
         return in == null || length == in.length ? in : Arrays.copyOfRange(in, from, from + length);
     }
 
-    /** As a buffer, with its length. */
+    /** Writes the data as a length-prefixed buffer. */
     public void write(WireOutput out) {
         if (in == null) {
             out.buffer(null);

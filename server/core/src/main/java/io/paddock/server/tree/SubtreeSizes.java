@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds where the heap of a tree is used, in one walk. A subtree gets an entry once it holds 1/20 of the tree, and then no longer counts toward its
- * ancestors. So the list names {@code /app/jobs/queue} with its million children, and {@code /app} only if the rest of it is large too. The list has at
- * most 20 entries.
+ * Finds the subtrees that use the most heap, in a single traversal. A subtree gets an entry once it holds 1/20 of the tree, and then no
+ * longer counts toward its ancestors. So the list names {@code /app/jobs/queue} with its million children, and {@code /app} only if the
+ * rest of it is large too. The list has at most 20 entries.
  *
  * <p>Owned by the reader of the capture.
  */
@@ -27,7 +27,7 @@ final class SubtreeSizes implements TreeCapture.Step {
     private final BitSet countedAcls = new BitSet();
     private final List<Subtree> entries = new ArrayList<>();
 
-    // By depth, for the current znode and its ancestors.
+    // Indexed by depth, for the current znode and its ancestors.
     private final long[] bytes = new long[DEPTH_MAX + 1];
     private final int[] counts = new int[DEPTH_MAX + 1];
     private final int[] entriesBefore = new int[DEPTH_MAX + 1];

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 
-/** Reads znodes by their numbers: those of the {@link Tree} under the tree lock, or those of an {@link Image} without it. */
+/** Reads znodes by number, either from the {@link Tree} under the tree lock, or from an {@link Image} without the lock. */
 public abstract sealed class TreeView permits Tree, TreeView.Image {
 
-    /** The answer of {@link #find} for a znode that is not there. */
+    /** The result of {@link #find} for a znode that does not exist. */
     public static final int NONE = -1;
 
     final Znodes znodes;
@@ -23,16 +23,16 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         this.znodes = znodes;
     }
 
-    /** The number of the znode with that path, or {@link #NONE}. The empty path and {@code "/"} name the root. */
+    /** Returns the number of the znode with this path, or {@link #NONE}. The empty path and {@code "/"} name the root. */
     public abstract int find(Path path);
 
-    /** Never null. Lists of equal content are the same object. */
+    /** Returns the znode's ACL, which is never null. Equal ACLs are the same object. */
     public abstract List<Acl> acl(int n);
 
     /** Freezes the children of a znode without visiting them. Any thread that may read this view may call this. */
     public abstract ChildrenCapture captureChildren(int n);
 
-    /** What {@link #writeChildren} writes, without a walk. */
+    /** Returns the number of bytes that {@link #writeChildren} writes, without visiting the children. */
     public abstract long childrenBytes(int n);
 
     /** Number of znodes below this one, at any depth. */
@@ -41,18 +41,18 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
     /** Number of znodes, the root included. */
     public abstract int size();
 
-    /** The last transaction that was applied completely. */
+    /** Returns the zxid of the last transaction that was applied completely. */
     public abstract long lastZxid();
 
     /** The estimated heap of the znodes, ACLs, quotas and sessions; see {@link Footprint}. */
     public abstract long heapBytes();
 
-    /** Whether that number, which may be {@link #NONE}, still is that of the znode which that transaction has created. */
+    /** Returns true if {@code n}, which may be {@link #NONE}, still refers to the znode that was created at this czxid. */
     public boolean isStill(int n, long czxid) {
         return isInUse(n) && czxid(n) == czxid;
     }
 
-    /** Whether a number that a znode had is that of any now. */
+    /** Returns true if {@code n}, the number of a current or former znode, refers to any znode now. */
     public boolean isInUse(int n) {
         return n != NONE && znodes.packed(n) != null;
     }
@@ -69,12 +69,12 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         return znodes.pzxid(n);
     }
 
-    /** Ms since 1970. */
+    /** Returns the creation time in ms since the epoch. */
     public long ctime(int n) {
         return Znode.ctime(znodes.packed(n));
     }
 
-    /** Ms since 1970. */
+    /** Returns the modification time in ms since the epoch. */
     public long mtime(int n) {
         return Znode.mtime(znodes.packed(n));
     }
@@ -83,7 +83,7 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         return Znode.version(znodes.packed(n));
     }
 
-    /** As persisted: the number of children ever created. */
+    /** Returns the persisted cversion, which is the number of children ever created. */
     public int cversion(int n) {
         return znodes.cversion(n);
     }
@@ -96,28 +96,28 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         return znodes.childCount(n);
     }
 
-    /** Bytes; 0 for null. */
+    /** Returns the length of the data in bytes, or 0 if the data is null. */
     public int dataLength(int n) {
         return Znode.dataLength(znodes.packed(n));
     }
 
-    /** As persisted: with the marks of containers and TTL nodes, see {@link EphemeralOwner}. */
+    /** Returns the persisted owner, which also encodes containers and TTL znodes; see {@link EphemeralOwner}. */
     public long owner(int n) {
         return Znode.owner(znodes.packed(n));
     }
 
-    /** Of the root it is the root. */
+    /** Returns the number of the parent. The root is its own parent. */
     public int parent(int n) {
         return znodes.parent(n);
     }
 
-    /** A copy; null if the data is null. */
+    /** Returns a copy of the data, or null if the data is null. */
     public byte[] data(int n) {
         byte[] packed = znodes.packed(n);
         return Znode.hasData(packed) ? Arrays.copyOfRange(packed, Znode.dataFrom(packed), packed.length) : null;
     }
 
-    /** As clients see it. */
+    /** Returns the stat as clients see it. */
     public Stat stat(int n) {
         byte[] packed = znodes.packed(n);
         return new Stat(
@@ -154,7 +154,10 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         Znodes.writeData(znodes.packed(n), out);
     }
 
-    /** Data that is not null, without a copy. It stays as it is, also beyond the gate. Counts as a read. */
+    /**
+     * Returns the data, which must not be null, without copying it. The bytes never change, even after the tree lock is released. Needs
+     * only read access to the tree.
+     */
     public Slice lendData(int n) {
         return Znode.lendData(znodes.packed(n));
     }
@@ -168,12 +171,12 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         }
     }
 
-    /** The one that was added last; {@link #NONE} without any. */
+    /** Returns the most recently added child, or {@link #NONE} if there are no children. */
     public int lastChild(int n) {
         return znodes.lastChild(n);
     }
 
-    /** Calls with the number of each child, in order of creation. The tree must not change meanwhile. */
+    /** Passes the number of each child to the consumer, in order of creation. The tree must not change meanwhile. */
     public void forEachChild(int n, IntConsumer child) {
         for (int at = znodes.firstChild(n); at != NONE; at = znodes.nextSibling(at)) {
             child.accept(at);
@@ -193,10 +196,10 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
     }
 
     /**
-     * The tree at one moment, for a read that takes too long for the tree lock. The path index and the totals of parents are not frozen. So {@link
-     * #find}, {@link #childrenBytes} and {@link #descendants} know only the paths that were given to {@link Tree#captureFor}.
+     * The tree at one moment, for a read that takes too long for the tree lock. The path index and the totals of parents are not frozen. So
+     * {@link #find}, {@link #childrenBytes} and {@link #descendants} support only the paths that were given to {@link Tree#captureFor}.
      *
-     * <p>Owned by the thread that took it, which must close it.
+     * <p>Owned by the thread that captured it, which must close it.
      */
     public static final class Image extends TreeView implements AutoCloseable {
 
@@ -206,14 +209,14 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         private final AclTable.Frozen acls;
         private final Map<Path, Integer> numbers = new HashMap<>();
 
-        /** Only of znodes that have children. */
+        /** Has entries only for znodes that have children. */
         private final Map<Integer, Totals> totals = new HashMap<>();
 
         private final int size;
         private final long lastZxid;
         private final long heapBytes;
 
-        /** The owner, and each open {@link ChildrenCapture}. */
+        /** The reference count: 1 for the owner, plus 1 for each open {@link ChildrenCapture}. */
         private int users = 1;
 
         Image(Tree tree, Generations.Image generation, List<Path> paths) {

@@ -31,15 +31,15 @@ final class TreeWriter {
     /** The path of the znode that is being deleted. */
     private byte[] scratch = new byte[128];
 
-    /** The parent that was found last, and often is wanted next; {@link Znodes#NONE} once it is gone. */
+    /** Caches the most recently found parent, which the next operation often needs too; {@link Znodes#NONE} after its deletion. */
     private int lastParent = Znodes.NONE;
 
-    /** Its path is the beginning of these bytes. */
+    /** The first {@link #lastParentLength} bytes are the path of {@link #lastParent}. */
     private byte[] lastParentIn = NO_DATA;
 
     private int lastParentLength;
 
-    /** Gives those empty parts a bare root. */
+    /** Adds an empty root znode to the given structures, which must be empty. */
     TreeWriter(Znodes znodes, PathIndex index, AclTable acls, Owned owned, StatPersisted rootStat) {
         this.znodes = znodes;
         this.index = index;
@@ -68,7 +68,7 @@ final class TreeWriter {
         return dataSize;
     }
 
-    /** The parent of a path, or {@link Znodes#NONE} if it is missing or the path can be no child of it. */
+    /** Returns the parent of a path, or {@link Znodes#NONE} if the parent does not exist or the path has no slash or ends with one. */
     int parentOf(Path path) {
         return parentOf(path.utf8(), path.lastSlash());
     }
@@ -113,13 +113,13 @@ final class TreeWriter {
         int cversion = znodes.cversion(parent);
         int raised = parentCVersion == -1 ? cversion + 1 : parentCVersion;
         if (raised - cversion > 0) {
-            setFamily(parent, raised, zxid);
+            setCversionAndPzxid(parent, raised, zxid);
         }
     }
 
     void raisePzxid(int n, long zxid) {
         if (zxid > znodes.pzxid(n)) {
-            setFamily(n, znodes.cversion(n), zxid);
+            setCversionAndPzxid(n, znodes.cversion(n), zxid);
         }
     }
 
@@ -158,7 +158,7 @@ final class TreeWriter {
         quotas.onData(n, path.utf8(), n == Znodes.ROOT ? 0 : path.length(), oldLength);
     }
 
-    /** The digest that such a {@link #setData} gives a znode. */
+    /** Returns the digest that the znode has after {@link #setData} with these arguments. */
     private int digestOfSet(int n, Path path, Slice data, int version, long zxid, long timeMs) {
         byte[] packed = znodes.packed(n);
         if (Znode.isLeftOut(packed)) {
@@ -200,7 +200,7 @@ final class TreeWriter {
     void restore(Path path, byte[] data, List<Acl> acl, StatPersisted stat) {
         int n = path.isRoot() ? restoreRoot(data, acl, stat) : restoreChild(path, data, acl, stat);
         if (stat.cversion() != znodes.cversion(n) || stat.pzxid() != znodes.pzxid(n)) {
-            setFamily(n, stat.cversion(), stat.pzxid());
+            setCversionAndPzxid(n, stat.cversion(), stat.pzxid());
         }
     }
 
@@ -235,7 +235,10 @@ final class TreeWriter {
         return Znodes.ROOT;
     }
 
-    /** Counts a znode that was put among the others, here or by a {@link TreeLoader}. The bytes are those of path and data. */
+    /**
+     * Updates the owners and totals for a znode that this class or a {@link TreeLoader} has added. {@code bytes} is the length of its path
+     * plus its data.
+     */
     void onAdded(int n, long owner, int nodeDigest, int bytes) {
         owned.add(owner, n);
         size++;
@@ -243,7 +246,7 @@ final class TreeWriter {
         dataSize += bytes;
     }
 
-    /** Adds what {@link #znode} holds, but for name and place. */
+    /** Adds the znode in {@link #znode} under this parent. The caller has set all fields except the name. */
     private int add(int parent, byte[] path, int slash, long hash) {
         znode.name(path, slash + 1, path.length - slash - 1);
         znode.leftOut = NodeDigest.isLeftOut(path);
@@ -255,7 +258,7 @@ final class TreeWriter {
         return n;
     }
 
-    private void setFamily(int n, int cversion, long pzxid) {
+    private void setCversionAndPzxid(int n, int cversion, long pzxid) {
         flipDigest(n, znodes.family(n, cversion, pzxid));
     }
 
@@ -280,7 +283,7 @@ final class TreeWriter {
         return length;
     }
 
-    /** Puts data, list and stat into {@link #znode}. */
+    /** Loads the data, the ACL and the stat into {@link #znode}. */
     private void load(byte[] data, List<Acl> acl, StatPersisted stat) {
         znode.data(data);
         znode.aclId = acls.acquire(acl);
@@ -293,7 +296,7 @@ final class TreeWriter {
         znode.aversion = stat.aversion();
     }
 
-    /** Replaces data below {@code /zookeeper/}, and nothing else: no stat, no digest. */
+    /** Replaces the data of a znode below {@code /zookeeper/}, without changing its stat or digest. */
     private void setText(byte[] text, int n) {
         znode.unpack(znodes.packed(n));
         dataSize += text.length - znode.dataLength;

@@ -16,7 +16,7 @@ public final class UnknownAcl {
 
     private UnknownAcl() {}
 
-    /** A znode that has it; null if there is none, which is told at once. */
+    /** Returns the path of a znode that has the placeholder, or null. Returns immediately if no znode has it. */
     public static Path findUser(Tree tree) {
         return findUser(tree, Znodes.ROOT);
     }

@@ -3,8 +3,8 @@ package io.paddock.server.tree.numbers;
 import java.util.Arrays;
 
 /**
- * A set of znode numbers in ascending order, with one bit for each number. It has no hash table to rebuild, so it can hold every znode of a large tree.
- * {@link java.util.BitSet} does not fit: clearing its highest bit searches all words below that bit.
+ * A set of znode numbers in ascending order, with one bit for each number. It has no hash table to rebuild, so it can hold every znode of a
+ * large tree. {@link java.util.BitSet} is unsuitable, because clearing its highest bit searches all words below that bit.
  *
  * <p>Owned by the replica thread.
  */

@@ -3,8 +3,8 @@ package io.paddock.server.tree.numbers;
 import java.util.Arrays;
 
 /**
- * Running totals for each parent znode, so that no request has to walk a subtree to count it. The totals are stored in chunks, and growing copies none of
- * them. A parent without children has totals of 0, so its number can be reused as it is.
+ * Running totals for each parent znode, so that no request has to walk a subtree to compute them. The totals are stored in chunks, so
+ * growing the table copies no totals. A parent without children has totals of 0, so its number can be reused without a reset.
  *
  * <p>Owned by the replica thread. Other threads may read while they hold the tree lock.
  */
@@ -16,10 +16,10 @@ public final class ParentTotals {
 
     private int[][] descendants = {};
 
-    /** Two values for each parent: the data of its descendants, then the names of its children. */
+    /** Two values for each parent: the data bytes of its descendants, then the name bytes of its children. */
     private long[][] bytes = {};
 
-    /** Makes the totals of this parent available. */
+    /** Allocates the storage for this parent's totals, if necessary. */
     public void reserve(int parent) {
         int chunk = parent >>> SHIFT;
         if (chunk >= descendants.length) {
