@@ -10,7 +10,7 @@ import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.TryRemove;
 
-/** Which writes an ensemble still accepts when its disks allow only deletes. */
+/** Decides which writes an ensemble still accepts when its disks allow only deletes. */
 public final class Deletes {
 
     private Deletes() {}

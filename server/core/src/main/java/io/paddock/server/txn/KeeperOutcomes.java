@@ -14,8 +14,8 @@ public final class KeeperOutcomes {
     private KeeperOutcomes() {}
 
     /**
-     * Returns the outcome of a request other than a multi from its type alone. MarshallingError is the mark of a leader that lacked the operation: it
-     * was sent a substitute.
+     * Returns the outcome of a request other than a multi, given only its type. MarshallingError means that the leader did not support the
+     * operation and was sent a substitute request, so it becomes Unimplemented.
      */
     public static Outcome ofType(OpCode type, Outcome outcome) {
         if (!type.isKeeperExtension()) {
@@ -27,7 +27,10 @@ public final class KeeperOutcomes {
         return parts == null || parts.isEmpty() ? outcome : parts.get(parts.size() - 1);
     }
 
-    /** An operation that changed nothing keeps the outcome of its check. The request may be null. */
+    /**
+     * Returns an outcome with one part per operation of the request. An operation that changed nothing keeps the outcome of its check. The
+     * request may be null.
+     */
     public static Outcome perOperation(ClientRequest request, Txn txn, Outcome outcome) {
         if (!(txn instanceof Txn.Multi elements) || request == null || !request.usesKeeperExtension()) {
             return outcome;

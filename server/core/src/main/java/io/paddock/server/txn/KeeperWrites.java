@@ -27,10 +27,10 @@ record KeeperWrites(Prepare prepare, ProposedTree proposed) {
     /** One transaction may always delete this many znodes. ClickHouse asks for this limit when it drops a queue. */
     private static final int DELETES_ALWAYS_ALLOWED = 10_000;
 
-    /** Beyond that, the tree limit must have this many bytes for each delete, which takes about 700 bytes of heap until it is applied. */
+    /** More deletes are allowed if the tree limit has this many bytes per delete. A delete needs about 700 bytes of heap until it is applied. */
     private static final int TREE_BYTES_PER_DELETE = 2048;
 
-    /** In a multi transaction, beside the path: type, length of the element, length of the path. */
+    /** The size of a delete in a multi transaction, excluding the path: the type, the element's length and the path's length. */
     private static final int DELETE_BYTES = 12;
 
     /** Returns the whole transaction for an operation outside a multi. */
@@ -44,7 +44,7 @@ record KeeperWrites(Prepare prepare, ProposedTree proposed) {
      * Returns the elements of a multi transaction for one operation.
      *
      * @param earlier the number of elements that the transaction has already
-     * @param bytesLeft in the transaction's log record
+     * @param bytesLeft the space that remains in the transaction's log record
      */
     List<Txn> elements(ClientRequest op, int earlier, long bytesLeft) {
         prepare.checkSession();

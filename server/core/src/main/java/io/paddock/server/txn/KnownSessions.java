@@ -4,10 +4,13 @@ package io.paddock.server.txn;
 @FunctionalInterface
 public interface KnownSessions {
 
-    /** Whether it may make requests. */
+    /** Returns true if the session may send requests. */
     boolean isOpen(long id);
 
-    /** Whether every server knows of it. Only such a one may own ephemerals: its end is a transaction, which removes them. */
+    /**
+     * Returns true if every server knows the session. Only a global session may own ephemerals, because only its closing is a transaction,
+     * which removes them.
+     */
     default boolean isGlobal(long id) {
         return isOpen(id);
     }

@@ -7,16 +7,16 @@ import io.paddock.common.protocol.Reconfig;
 @FunctionalInterface
 public interface MemberChanges {
 
-    /** A server that is alone has no members that could change. */
+    /** For a standalone server, which has no membership to change. */
     MemberChanges NONE = (request, zxid) -> {
         throw new Refusal(ErrorCode.UNIMPLEMENTED);
     };
 
     /**
-     * All members after the change, as the text that {@code /zookeeper/config} will hold.
+     * Returns the membership after the change, as the new data of {@code /zookeeper/config}.
      *
-     * @param zxid of the transaction, which becomes the version of the configuration
-     * @throws Refusal if there can be no such change, or not now
+     * @param zxid the zxid of the transaction, which becomes the version of the configuration
+     * @throws Refusal if the change is invalid, or is not possible at the moment
      */
     byte[] after(Reconfig request, long zxid);
 }

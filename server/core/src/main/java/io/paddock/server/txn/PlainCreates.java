@@ -15,7 +15,10 @@ public final class PlainCreates {
 
     private PlainCreates() {}
 
-    /** Returns the multi with a create in place of each create2. Returns the argument itself if there is none. It may be null. */
+    /**
+     * Returns the multi with each create2 replaced by a create. Returns the request itself, which may be null, if it is not a multi with a
+     * create2.
+     */
     public static ClientRequest of(ClientRequest request) {
         if (!(request instanceof Multi multi) || !hasCreate2(multi)) {
             return request;
@@ -41,7 +44,7 @@ public final class PlainCreates {
         return withParts(outcome, parts);
     }
 
-    /** As {@link #asRequested} where the request is unknown: every create of a multi gets its stat. */
+    /** Like {@link #asRequested}, for when the request is unknown. Every create in a multi gets its stat. */
     public static Outcome withStats(Outcome outcome) {
         return outcome.parts() == null
                 ? outcome

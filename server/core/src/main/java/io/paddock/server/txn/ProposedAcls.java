@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ACLs that proposals give to znodes. Each counts once until its last proposal is applied. An ACL that the tree has already counts too, because an
- * earlier proposal may delete its last znode. Owned by the replica thread.
+ * Tracks the heap usage of the ACLs that proposals assign to znodes. Each ACL counts once, until the last proposal that uses it is applied.
+ * An ACL that is already in the tree counts too, because an earlier proposal may delete the last znode that has it. Owned by the replica
+ * thread.
  */
 final class ProposedAcls {
 
@@ -28,12 +29,12 @@ final class ProposedAcls {
         this.tree = tree;
     }
 
-    /** Without the request that is being prepared. */
+    /** Returns the size of the proposed ACLs, excluding the request that is being prepared. */
     long bytes() {
         return bytes;
     }
 
-    /** The request gives that ACL to a znode. Returns the ACL's size if it is new, and 0 if it is shared. */
+    /** Records that the current request assigns this ACL to a znode. Returns the ACL's size if it is new, or 0 if it is shared. */
     long add(List<Acl> acl) {
         if (acl.equals(Acl.OPEN) || requested.containsKey(acl)) {
             return 0;
@@ -44,7 +45,7 @@ final class ProposedAcls {
         return use != null || tree.hasAcl(acl) ? 0 : aclBytes;
     }
 
-    /** The request has become that transaction. */
+    /** Called when the current request has become the transaction with this zxid. */
     void seal(long zxid) {
         requested.forEach((acl, aclBytes) -> {
             bytes += proposed.remove(acl) == null ? aclBytes : 0;
@@ -59,7 +60,7 @@ final class ProposedAcls {
         }
     }
 
-    /** The tree shows everything up to that zxid. */
+    /** Called when all transactions up to this zxid have been applied to the tree. */
     void applied(long zxid) {
         for (Iterator<Use> uses = proposed.values().iterator(); uses.hasNext(); ) {
             Use oldest = uses.next();

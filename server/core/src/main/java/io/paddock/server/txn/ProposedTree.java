@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The leader's view: the tree plus all that is proposed and not yet applied, as an overlay of the znodes concerned.
+ * The leader's view of the tree, including all changes that are proposed but not yet applied. The changed znodes form an overlay on the
+ * tree.
  *
- * <p>A znode enters the overlay with the first change that is prepared for it and leaves it when the last one has been
- * applied. The changes of the transaction being prepared can be undone, which is how a failed multi leaves no trace.
+ * <p>A znode enters the overlay when its first change is prepared, and leaves it when its last change has been applied. The changes of the
+ * transaction being prepared can be undone, so a failed multi has no effect.
  *
  * <p>Owned by the replica thread.
  */
@@ -29,10 +30,10 @@ public final class ProposedTree {
     private final Map<Path, ProposedZnode> nodes = new HashMap<>();
     private final Map<Long, Set<Path>> createdEphemerals = new HashMap<>();
 
-    /** All forms that were put and are not applied, the oldest first. */
+    /** All znode states that were passed to {@link #put} and are not applied yet, oldest first. */
     private final ArrayDeque<ProposedZnode> changes = new ArrayDeque<>();
 
-    /** What the last of these, those of the transaction being prepared, have replaced in the overlay; null for nothing. */
+    /** For each change of the transaction being prepared, the overlay entry that it replaced, or null if there was none. */
     private final ArrayList<ProposedZnode> undo = new ArrayList<>();
 
     /** The existing znodes of the overlay, by parent. Null until {@link #forEachChild} needs it, and again when the overlay is empty. */
@@ -48,12 +49,12 @@ public final class ProposedTree {
         this.digest = tree.digest();
     }
 
-    /** The digest of the tree as it will be. */
+    /** Returns the digest that the tree will have after all proposals are applied. */
     long digest() {
         return digest;
     }
 
-    /** The znode as it will be, or null if there will be none. */
+    /** Returns the znode's state after all proposals are applied, or null if it will not exist. */
     ProposedZnode find(Path path) {
         ProposedZnode znode = nodes.get(path);
         if (znode != null) {
@@ -63,7 +64,10 @@ public final class ProposedTree {
         return node == Tree.NONE ? null : ProposedZnode.of(tree, node, path);
     }
 
-    /** Passes the children that this existing znode will have, one at a time, because their paths together may not fit into the heap. */
+    /**
+     * Calls the action with the path of each child that this existing znode will have. The paths are passed one at a time, because together
+     * they may not fit into the heap.
+     */
     void forEachChild(Path path, ProposedZnode parent, Consumer<Path> action) {
         int node = tree.find(path);
         if (node != Tree.NONE && tree.czxid(node) == parent.czxid) {
@@ -81,7 +85,10 @@ public final class ProposedTree {
         byParent.getOrDefault(path, Set.of()).forEach(child -> action.accept(visit(child)));
     }
 
-    /** Returns the data of an existing znode, unless a change of it is not applied yet. The bytes count as {@link #visits}, because the request is small. */
+    /**
+     * Returns a copy of an existing znode's data. Refuses the request with BadVersion if a change of the data is not applied yet. The
+     * copied bytes count as {@link #visits}, because the small request does not reflect this work.
+     */
     byte[] copyData(Path path, ProposedZnode znode) {
         int node = tree.find(path);
         Refusal.require(node != Tree.NONE && tree.mzxid(node) == znode.mzxid, ErrorCode.BAD_VERSION);
@@ -94,7 +101,10 @@ public final class ProposedTree {
         return path;
     }
 
-    /** The znodes that {@link #forEachChild} and {@link #ephemeralsOf} have visited so far, also for writes that failed. A long path may count as several. */
+    /**
+     * Returns the number of znodes that {@link #forEachChild} and {@link #ephemeralsOf} have visited so far, including for failed writes. A
+     * long path may count as several visits.
+     */
     public long visits() {
         return visits;
     }
@@ -117,12 +127,12 @@ public final class ProposedTree {
         return node == Tree.NONE ? 0 : 1L + tree.descendants(node) - nodes.size();
     }
 
-    /** Whether something that the tree does not show yet creates, changes or deletes the znode, or one of its children comes or goes. */
+    /** Returns true if a proposal that is not applied yet creates, changes or deletes the znode, or creates or deletes one of its children. */
     public boolean changes(Path path) {
         return nodes.containsKey(path);
     }
 
-    /** Gives a znode a new form. The former one must be what {@link #find} answered, null for none. */
+    /** Records a new state for a znode. {@code former} must be the result of {@link #find}, which is null if the znode does not exist. */
     void put(Path path, ProposedZnode former, ProposedZnode now, long zxid) {
         now.changedBy = zxid;
         now.path = path;
@@ -151,7 +161,7 @@ public final class ProposedTree {
         }
     }
 
-    /** The ephemerals that the session will own: applied ones without those to be deleted, then those to be created. */
+    /** Returns the ephemerals that the session will own: first those in the tree that no proposal deletes, then those that proposals create. */
     List<Path> ephemeralsOf(long session) {
         List<Path> paths = new ArrayList<>();
         Set<Path> created = createdEphemerals.getOrDefault(session, Set.of());
@@ -167,7 +177,7 @@ public final class ProposedTree {
         return paths;
     }
 
-    /** Takes back every change since the last {@link #seal}. */
+    /** Reverts every change since the last {@link #seal}. */
     void undo() {
         for (int i = undo.size() - 1; i >= 0; i--) {
             ProposedZnode undone = changes.removeLast();
@@ -192,12 +202,12 @@ public final class ProposedTree {
         undo.clear();
     }
 
-    /** The transaction is complete: its changes stay until it has been applied. */
+    /** Completes the current transaction. Its changes stay in the overlay until it has been applied. */
     void seal() {
         undo.clear();
     }
 
-    /** The tree now shows everything up to this zxid: forget what is in it. */
+    /** Removes the changes up to this zxid from the overlay, because they have been applied to the tree. */
     public void applied(long zxid) {
         while (!changes.isEmpty() && changes.peek().changedBy <= zxid) {
             ProposedZnode znode = changes.remove();
@@ -215,12 +225,12 @@ public final class ProposedTree {
                 : "nothing is proposed, and the digest differs from that of the tree";
     }
 
-    /** Changes that were ever prepared. */
+    /** Returns the total number of changes prepared so far. */
     public long queued() {
         return queued;
     }
 
-    /** Of these, how many were applied or taken back. */
+    /** Returns how many of the {@link #queued} changes were applied or undone. */
     public long removed() {
         return removed;
     }

@@ -14,10 +14,10 @@ import java.util.List;
  */
 final class ProposedZnode {
 
-    /** Of the transaction that gave the node this form; 0 for one taken from the tree. */
+    /** The zxid of the transaction that produced this state; 0 if the state was read from the tree. */
     long changedBy;
 
-    /** Where it was put into the overlay; null for one taken from the tree. */
+    /** The key in the overlay; null if the state was read from the tree. */
     Path path;
 
     boolean exists = true;
@@ -34,7 +34,7 @@ final class ProposedZnode {
     int dataLength;
     List<Acl> acl;
 
-    /** Unsigned, and without meaning if it is left out. */
+    /** The unsigned digest of the znode; meaningless if {@link #leftOut} is true. */
     private int digest;
 
     private boolean leftOut;
@@ -77,7 +77,7 @@ final class ProposedZnode {
     }
 
     ProposedZnode withData(Path path, byte[] data, long zxid, long timeMs) {
-        return withData(path, data, after(version), zxid, timeMs);
+        return withData(path, data, nextVersion(version), zxid, timeMs);
     }
 
     ProposedZnode withData(Path path, byte[] data, int newVersion, long zxid, long timeMs) {
@@ -89,26 +89,29 @@ final class ProposedZnode {
 
     ProposedZnode withAcl(List<Acl> newAcl) {
         ProposedZnode changed = copy();
-        changed.aversion = after(aversion);
+        changed.aversion = nextVersion(aversion);
         changed.acl = newAcl;
         changed.digest ^= NodeDigest.ofAversionChange(aversion ^ changed.aversion);
         return changed;
     }
 
-    /** Skips -1, which a request cannot expect because it means "any". The transaction carries the result, so every server stores the same. */
-    private static int after(int version) {
+    /**
+     * Returns the next version. Skips -1, which means "any version" in a request. The transaction carries the result, so every server
+     * stores the same value.
+     */
+    private static int nextVersion(int version) {
         return version == -2 ? 0 : version + 1;
     }
 
     ProposedZnode withChildCreated(int newCversion, long zxid) {
-        return withFamily(children + 1, newCversion, zxid);
+        return withChildStats(children + 1, newCversion, zxid);
     }
 
     ProposedZnode withChildDeleted(long zxid) {
-        return withFamily(children - 1, cversion, Math.max(pzxid, zxid));
+        return withChildStats(children - 1, cversion, Math.max(pzxid, zxid));
     }
 
-    private ProposedZnode withFamily(int newChildren, int newCversion, long newPzxid) {
+    private ProposedZnode withChildStats(int newChildren, int newCversion, long newPzxid) {
         ProposedZnode changed = copy();
         changed.children = newChildren;
         changed.cversion = newCversion;
@@ -145,7 +148,7 @@ final class ProposedZnode {
         return znode;
     }
 
-    /** As {@link Tree#stat} will show it. */
+    /** Returns the stat that {@link Tree#stat} will return once the change is applied. */
     Stat stat() {
         return new Stat(
                 czxid,
@@ -161,7 +164,7 @@ final class ProposedZnode {
                 pzxid);
     }
 
-    /** What this node adds to the digest of the tree. */
+    /** Returns this znode's contribution to the digest of the tree. */
     long digest() {
         return exists && !leftOut ? Integer.toUnsignedLong(digest) : 0;
     }

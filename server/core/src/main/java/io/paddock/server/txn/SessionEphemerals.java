@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How many ephemerals each session will own when all proposals are applied, and how long their paths are. A total is computed when it is first
- * needed and then kept up to date, because computing it visits every ephemeral of the session. Owned by the replica thread.
+ * Tracks how many ephemerals each session will own when all proposals are applied, and how long their paths are. A total is computed when
+ * it is first needed and then kept up to date, because computing it visits every ephemeral of the session. Owned by the replica thread.
  */
 final class SessionEphemerals {
 
     private static final int LENGTH_BYTES = 4;
 
-    /** @param pathBytes what the paths take in the session's closeSession transaction */
+    /** @param pathBytes the size of the paths in the session's closeSession transaction */
     record Total(int count, long pathBytes) {
         private Total plus(int sign, Path path) {
             return new Total(count + sign, pathBytes + sign * bytesOf(path));
@@ -44,7 +44,7 @@ final class SessionEphemerals {
         return total;
     }
 
-    /** Returns the new total. Call it before the proposed tree has the znode. */
+    /** Counts a new ephemeral, and returns the new total. Call before adding the znode to the proposed tree. */
     Total add(long session, Path path) {
         Total total = of(session).plus(1, path);
         set(session, total);
@@ -60,7 +60,7 @@ final class SessionEphemerals {
         }
     }
 
-    /** The first total of a session stays after an undo, unless the request has changed that session's ephemerals before. */
+    /** Stores a total. A newly computed total survives an undo, unless the request had already changed that session's ephemerals. */
     private void set(long session, Total total) {
         Total before = totals.put(session, total);
         if (before != null) {
@@ -68,12 +68,12 @@ final class SessionEphemerals {
         }
     }
 
-    /** The session is closing. */
+    /** Called when the session is closing. */
     void forget(long session) {
         totals.remove(session);
     }
 
-    /** Takes back every change since the last {@link #seal}. */
+    /** Reverts every change since the last {@link #seal}. */
     void undo() {
         for (int i = undo.size() - 1; i >= 0; i--) {
             Undo step = undo.get(i);
@@ -86,7 +86,7 @@ final class SessionEphemerals {
         undo.clear();
     }
 
-    /** What a path takes in a closeSession transaction. */
+    /** Returns the size of a path in a closeSession transaction. */
     static long bytesOf(Path path) {
         return (long) LENGTH_BYTES + path.length();
     }

@@ -11,28 +11,31 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Decides whether a request fits into the ensemble's {@link Capacity} (decision 0033). The usage is the applied tree plus everything proposed, so
- * pipelined requests cannot overrun the limit. A multi counts by its net growth.
+ * Decides whether a request fits into the ensemble's {@link Capacity} (decision 0033). The usage is the applied tree plus everything
+ * proposed, so pipelined requests cannot overrun the limit. A multi counts by its net growth.
  *
- * <p>Small ephemerals and containers may use a reserve above the limit. All other bytes are <i>lasting</i>: other znodes, ACLs, and the parent records
- * of znodes that are no containers. A request must never turn the reserve into lasting bytes without a check, or a client could take the reserve again
- * and again.
+ * <p>Small ephemerals and containers may use a reserve above the limit. All other bytes are <i>lasting</i>: other znodes, ACLs, and the
+ * parent records of znodes that are not containers. A request must never turn the reserve into lasting bytes without a check, or a client
+ * could consume the reserve repeatedly.
  *
- * <p>The caller reports each change of a request, asks for the {@link #exceededLimit}, and then calls {@link #seal} or {@link #undo}. Owned by the
- * replica thread.
+ * <p>The caller reports each change of a request, checks {@link #exceededLimit}, and then calls {@link #seal} or {@link #undo}. Owned by
+ * the replica thread.
  */
 final class SpaceAccount {
 
-    /** The largest znode that may use the reserve, with its ACL if that is new. */
+    /** The maximum size of a znode that may use the reserve, including its ACL if the ACL is new. */
     static final int SMALL_BYTES = 2 << 10;
 
-    /** A session with more ephemerals may not use the reserve, so a session that leaks them leaves it to others. */
+    /** A session with more ephemerals than this may not use the reserve, so that a session that leaks ephemerals cannot exhaust it. */
     static final int RESERVE_EPHEMERALS_PER_SESSION = 100;
 
-    /** How much of the reserve a change may use. A request gets the least that any of its growing changes gets. */
+    /** How much of the reserve a change may use. A request gets the smallest allowance among its changes that grow the tree. */
     private enum Reserve {
         ALL(2),
-        /** For containers: lock recipes create them as parents. They outlive their session, so they must leave space for ephemerals. */
+        /**
+         * Applies to containers, which lock recipes create as parents. Containers outlive their session, so they must leave space for
+         * ephemerals.
+         */
         HALF(1),
         NONE(0);
 
@@ -48,16 +51,16 @@ final class SpaceAccount {
     private final Tree tree;
     private final ProposedAcls acls;
     private final ArrayDeque<Growth> proposed = new ArrayDeque<>();
-    /** Without ACLs. */
+    /** The net growth from all proposals, excluding ACLs. */
     private long proposedBytes;
     /** The zxids of the sessions that are proposed and not applied. */
     private final ArrayDeque<Long> proposedSessions = new ArrayDeque<>();
 
     // The request that is being prepared.
     private long requestBytes;
-    /** The part of {@link #requestBytes} that is new ACLs. */
+    /** The part of {@link #requestBytes} that new ACLs account for. */
     private long requestAclBytes;
-    /** The part of {@link #requestBytes} that is lasting. */
+    /** The lasting part of {@link #requestBytes}, as defined in the class comment. */
     private long requestLastingBytes;
 
     private Reserve reserve = Reserve.ALL;
@@ -76,8 +79,11 @@ final class SpaceAccount {
         requestLastingBytes += lasting(node, footprint(path, node))
                 + (EphemeralOwner.isContainer(parent.owner) ? 0 : parentBytes)
                 + quotaBytes;
-        boolean isModest = EphemeralOwner.isSession(node.owner) && sessionEphemerals <= RESERVE_EPHEMERALS_PER_SESSION;
-        Reserve ofKind = isModest ? Reserve.ALL : EphemeralOwner.isContainer(node.owner) ? Reserve.HALF : Reserve.NONE;
+        boolean isWithinSessionLimit =
+                EphemeralOwner.isSession(node.owner) && sessionEphemerals <= RESERVE_EPHEMERALS_PER_SESSION;
+        Reserve ofKind = isWithinSessionLimit
+                ? Reserve.ALL
+                : EphemeralOwner.isContainer(node.owner) ? Reserve.HALF : Reserve.NONE;
         add(path, bytes, bytes <= SMALL_BYTES ? ofKind : Reserve.NONE);
     }
 
@@ -152,15 +158,18 @@ final class SpaceAccount {
         return fits ? null : SpaceRefusal.Limit.TREE;
     }
 
-    /** Locks must also work if sessions have taken the reserve, or if the tree is beyond the reserve because the limit was lowered. */
+    /**
+     * Returns true if small znodes may exceed their share. Distributed locks must still work if sessions have used up the reserve, or if
+     * the tree exceeds the reserve because the limit was lowered.
+     */
     private boolean mayExceedShare(Capacity capacity) {
         long sessions = tree.sessions().size();
         long sessionBytes = sessionShare(sessions + proposedSessions.size(), capacity);
         if (excessBytes(requestBytes, capacity) - sessionBytes <= capacity.reserveBytes()) {
             return true;
         }
-        // Clients cannot take a tree there. Only the number of small znodes limits the growth now, so nothing may
-        // outlast them.
+        // Clients cannot grow a tree beyond the reserve, so the limit was lowered. Only the number of small znodes
+        // limits the growth now, so the request must not add lasting bytes.
         long appliedExcessBytes = tree.heapBytes() - sessionShare(sessions, capacity) - capacity.treeBytes();
         return appliedExcessBytes > capacity.reserveBytes() && requestLastingBytes <= 0;
     }
@@ -174,7 +183,7 @@ final class SpaceAccount {
         return tree.heapBytes() + proposedBytes + acls.bytes() + sessionBytes + addedBytes - capacity.treeBytes();
     }
 
-    /** The most that small ephemerals and containers could take. */
+    /** Returns an upper bound on the heap usage of small ephemerals and containers. */
     private long smallZnodeBytes() {
         long count = (long) tree.ephemeralCount() + tree.containerCount() + proposed.size();
         long parentBytes = (long) tree.containerCount() * Footprint.PARENT_BYTES;
@@ -187,12 +196,12 @@ final class SpaceAccount {
                 || sessions * Footprint.SESSION_BYTES <= capacity.sessionBytes();
     }
 
-    /** That transaction opens a session. */
+    /** Called when the transaction with this zxid opens a session. */
     void onCreateSession(long zxid) {
         proposedSessions.add(zxid);
     }
 
-    /** The request has become that transaction. */
+    /** Called when the current request has become the transaction with this zxid. */
     void seal(long zxid) {
         long znodeBytes = requestBytes - requestAclBytes;
         if (znodeBytes != 0) {
@@ -212,7 +221,7 @@ final class SpaceAccount {
         firstGrown = null;
     }
 
-    /** The tree shows everything up to that zxid. */
+    /** Called when all transactions up to this zxid have been applied to the tree. */
     void applied(long zxid) {
         acls.applied(zxid);
         while (!proposed.isEmpty() && proposed.peek().zxid <= zxid) {

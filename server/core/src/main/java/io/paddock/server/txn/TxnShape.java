@@ -23,7 +23,7 @@ public final class TxnShape {
 
     private TxnShape() {}
 
-    /** Returns false if no leader turns this request into this transaction. The request may be null. */
+    /** Returns false if no leader could have produced this transaction from this request. The request may be null. */
     public static boolean fits(ClientRequest request, Txn txn) {
         if (request == null
                 || request instanceof Reconfig
@@ -35,7 +35,7 @@ public final class TxnShape {
             return txn instanceof Txn.Multi multi
                     && multi.parts().stream().allMatch(element -> raises(request.path(), element));
         }
-        if (!(request instanceof Multi) && !(txn instanceof Txn.Multi)) { // Most writes: they need no lists.
+        if (!(request instanceof Multi) && !(txn instanceof Txn.Multi)) { // Fast path for most writes.
             return request.path() != null && fitsElement(request, txn);
         }
         List<ClientRequest> ops = request instanceof Multi multi ? multi.ops() : List.of(request);

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Translates {@link RaiseVersions} into a multi of ZooKeeper's transactions, which carry absolute numbers. The client needs ADMIN, and the permissions
- * with which it could reach the same numbers step by step.
+ * Translates {@link RaiseVersions} into a multi of ZooKeeper's transactions, which carry absolute version numbers. The client needs ADMIN,
+ * and the permissions that it would need to reach the same versions with ordinary writes.
  *
  * <p>A part of {@link Prepare}, whose checks it uses. Owned by the replica thread.
  */
@@ -45,7 +45,7 @@ record VersionRaiser(Prepare prepare, ProposedTree proposed) {
         return new Txn.Multi(elements.isEmpty() ? List.of(new Txn.Check(path, 0)) : List.copyOf(elements));
     }
 
-    /** Writes the same data again. Only the tree has the data, so an uncommitted change of it is a conflict. */
+    /** Raises the data version by writing the same data again. Only the tree has the data, so a pending change of the data is a conflict. */
     private Txn raiseVersion(Path path, ProposedZnode node, int version, long zxid, long timeMs) {
         prepare.checkPermission(node.acl, Acl.WRITE);
         byte[] data = proposed.copyData(path, node);
@@ -53,7 +53,10 @@ record VersionRaiser(Prepare prepare, ProposedTree proposed) {
         return new Txn.SetData(OpCode.SET_DATA, path, data, version);
     }
 
-    /** Creates and deletes one child. It has the parent's ACL, so only the parent's readers get its watch events. No quota refuses it. */
+    /**
+     * Raises the sequence number by creating and deleting one child. The child has the parent's ACL, so only the parent's readers get its
+     * watch events. Quotas do not apply to it.
+     */
     private List<Txn> raiseSequence(Path path, ProposedZnode node, int sequence, long zxid) {
         prepare.checkPermission(node.acl, Acl.CREATE);
         prepare.checkPermission(node.acl, Acl.DELETE);

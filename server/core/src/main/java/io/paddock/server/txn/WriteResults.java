@@ -9,31 +9,35 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The results of the latest tracked writes of all sessions, for clients that have lost the responses (decision 0035). It sees every transaction that
- * its tree gets, so it can also prove that a write has no transaction.
+ * The results of the latest tracked writes of all sessions, for clients that have lost the responses (decision 0035). This class sees every
+ * transaction that is applied to the tree, so it can also prove that a write was not executed.
  *
- * <p>That proof needs a complete record. Whenever a result is dropped, the zxid after which the record is complete moves up to that result.
+ * <p>That proof needs a complete record. So the class tracks the zxid after which its record is complete, and advances that zxid whenever
+ * it drops a result.
  *
  * <p>Changed by the replica thread under the exclusive tree lock. Event loops read it under the shared lock.
  */
 public final class WriteResults {
 
     /**
-     * What is known about a write.
+     * The status and result of a write.
      *
-     * @param zxid of its transaction; 0 unless it was executed
-     * @param outcome null unless it was executed
-     * @param bytes the heap that the result takes, which is more than its response takes
+     * @param zxid the zxid of the write's transaction; 0 unless the write was executed
+     * @param outcome null unless the write was executed
+     * @param bytes the heap usage of the result, which exceeds the size of its response
      */
     public record Report(WriteStatus status, long zxid, Outcome outcome, long bytes) {
         public static final Report UNKNOWN = new Report(WriteStatus.UNKNOWN, 0, null, 0);
         static final Report NOT_EXECUTED = new Report(WriteStatus.NOT_EXECUTED, 0, null, 0);
     }
 
-    /** The limit where no memory budget applies, as in tools. */
+    /** The default limit for callers without a memory budget, such as command-line tools. */
     public static final long DEFAULT_BYTES = 1 << 20;
 
-    /** One session may use this fraction of the limit, so that a client with a deep pipeline does not evict the results of the others. */
+    /**
+     * One session may use the limit divided by this number, so that a client with a deep pipeline does not evict the results of other
+     * clients.
+     */
     private static final int SESSION_SHARE = 8;
 
     // The heap of these objects, with their map entries and compressed references.
@@ -48,7 +52,7 @@ public final class WriteResults {
         private final int xid;
         private final long zxid;
 
-        /** Null if it is too large to keep, or is not the outcome that the leader decided. */
+        /** Null if the outcome is too large to keep, or may differ from the outcome that the leader decided. */
         private final Outcome outcome;
 
         private final long bytes;
@@ -78,7 +82,7 @@ public final class WriteResults {
         private long bytes;
         private long completeAfterZxid;
 
-        /** Null until the session's first question, so most writes pay for no hash table. Several readers may build it at once. */
+        /** Null until the first lookup for this session, so most writes need no hash table. Several readers may build it concurrently. */
         private volatile Map<Integer, Result> byXid;
 
         private Session(long id) {
@@ -117,7 +121,7 @@ public final class WriteResults {
         restart(lastZxid);
     }
 
-    /** Forgets everything, because the tree was replaced by one at that zxid. */
+    /** Discards all results, because the tree was replaced by a tree at this zxid. */
     public void restart(long zxid) {
         oldest = null;
         newest = null;
@@ -128,24 +132,27 @@ public final class WriteResults {
         distrustedZxid = 0;
     }
 
-    /** The tree may already show transactions up to that zxid, so applying them does not give their original outcomes. */
+    /**
+     * Records no outcomes up to this zxid. The tree may already contain those transactions, so applying them again does not give their
+     * original outcomes.
+     */
     public void distrustUpTo(long zxid) {
         distrustedZxid = zxid;
     }
 
-    /** The same for a tree whose newest change is unknown until {@link #onSynchronized}. */
+    /** Like {@link #distrustUpTo}, for a tree whose newest change is unknown until {@link #onSynchronized}. */
     public void distrustUntilSynchronized() {
         distrustedZxid = Long.MAX_VALUE;
     }
 
-    /** This server has its leader's history up to that zxid, which includes all that a received snapshot shows. */
+    /** Called when this server has its leader's history up to this zxid, which covers everything in a received snapshot. */
     public void onSynchronized(long zxid) {
         if (distrustedZxid == Long.MAX_VALUE) {
             distrustedZxid = zxid;
         }
     }
 
-    /** Keeps the record only if it has followed its tree up to that zxid. */
+    /** Discards all results unless the last transaction that this object has seen has this zxid. */
     public void continueAt(long zxid) {
         if (zxid != lastZxid) {
             restart(zxid);
@@ -157,7 +164,7 @@ public final class WriteResults {
         return bytes;
     }
 
-    /** Takes each transaction that was applied to the tree, in order. */
+    /** Call for each transaction that was applied to the tree, in order. */
     public void onApplied(LoggedTxn txn, Outcome outcome) {
         TxnHeader header = txn.header();
         lastZxid = header.zxid();
@@ -268,20 +275,19 @@ public final class WriteResults {
         Session session = evicted.session;
         dropOldest(session);
         if (session.oldest == null) {
-            completeAfterZxid = evicted.zxid; // The session's own mark goes with the session.
+            completeAfterZxid = evicted.zxid; // The session's own mark is about to be removed.
             forget(session.id);
         }
     }
 
     /**
-     * Reports on a write. The caller must know that the session is open, and that a marker has fenced the write's connection: only then is a
-     * missing transaction missing for ever.
+     * Returns the status of a write. The caller must ensure that the session is open, and that a session marker has fenced the write's
+     * connection. Only then is it certain that a missing transaction will never be committed.
      */
     public Report report(long sessionId, GetWriteResult write) {
         Session session = sessions.get(sessionId);
         Result result = session == null ? null : session.find(write.xid());
-        if (result != null
-                && result.zxid > write.afterZxid()) { // An older result is of a write before the xids wrapped.
+        if (result != null && result.zxid > write.afterZxid()) { // An older result predates a wrap-around of the xids.
             return result.outcome == null
                     ? Report.UNKNOWN
                     : new Report(WriteStatus.EXECUTED, result.zxid, result.outcome, result.bytes);
