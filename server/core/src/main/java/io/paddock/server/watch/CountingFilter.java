@@ -8,17 +8,17 @@ package io.paddock.server.watch;
  */
 public final class CountingFilter {
 
-    /** A place that has counted so far stays taken: nobody knows any more how many have it. */
-    private static final byte FULL = Byte.MAX_VALUE;
+    /** A counter that reaches this value is saturated. It is never decremented again, because its true count is unknown. */
+    private static final byte SATURATED = Byte.MAX_VALUE;
 
     private final byte[] counts;
 
-    /** It has two to the power of that many places, of a byte each. */
-    public CountingFilter(int placeBits) {
-        counts = new byte[1 << placeBits];
+    /** Creates a filter with 2^{@code indexBits} counters of one byte each. */
+    public CountingFilter(int indexBits) {
+        counts = new byte[1 << indexBits];
     }
 
-    /** As often as it is going to be removed. Only the low bits count. */
+    /** Adds one occurrence of the hash; each occurrence needs its own {@link #remove}. Only the low bits of the hash are used. */
     public void add(int hash) {
         change(hash, 1);
     }
@@ -32,9 +32,9 @@ public final class CountingFilter {
     }
 
     private void change(int hash, int by) {
-        int place = hash & (counts.length - 1);
-        if (counts[place] != FULL) {
-            counts[place] = (byte) (counts[place] + by);
+        int index = hash & (counts.length - 1);
+        if (counts[index] != SATURATED) {
+            counts[index] = (byte) (counts[index] + by);
         }
     }
 }

@@ -3,29 +3,28 @@ package io.paddock.server.watch;
 import java.util.Arrays;
 
 /**
- * A row of {@link Links}, stored as one bitmap for each watch kind that has occurred. It is used when a row contains a
- * large share of the numbers up to its highest, as when many clients watch the same znodes. Owned by its
- * {@link WatchTable}.
+ * A row of {@link Links}, stored as one bitmap for each watch kind that has occurred. It is used when a row contains a large share of all
+ * numbers from 0 to its highest number, as when many clients watch the same znodes. Owned by its {@link WatchTable}.
  */
 final class DenseRow {
 
     private static final int KINDS = Integer.bitCount(WatchKind.ALL_BITS);
 
-    /** Up to so many bits of room for each link a row becomes dense: with two kinds it takes less than in a hash table. */
-    private static final int BITS_PER_LINK_AT_FIRST = 16;
+    /** A row becomes dense if its bitmap needs at most this many bits per link. With two watch kinds it is then smaller than a hash table. */
+    private static final int INITIAL_BITS_PER_LINK_MAX = 16;
 
-    /** And up to so many it stays. So it never has more words than links to walk over. */
+    /** A row stays dense up to this many bits per link. So an iteration never scans more words than there are links. */
     private static final int BITS_PER_LINK_MAX = Long.SIZE;
 
-    /** Fewer do not pay for its arrays. */
-    private static final int LINKS_AT_FIRST = 64;
+    /** The minimum number of links for a row to become dense. With fewer links, the overhead of the arrays outweighs the savings. */
+    private static final int INITIAL_LINKS_MIN = 64;
 
     private static final int LINKS_MIN = 32;
 
-    /** By the bit of a kind; null until there is such a link. */
+    /** One bitmap per watch kind, indexed by the position of the kind's bit. An element is null until a link of that kind is added. */
     private final long[][] planes = new long[KINDS][];
 
-    /** Of each plane. */
+    /** The length of each bitmap, in longs. */
     private int words;
 
     private int size;
@@ -37,7 +36,7 @@ final class DenseRow {
     }
 
     static boolean isWorthIt(int links, int highestNumber) {
-        return links >= LINKS_AT_FIRST && highestNumber / BITS_PER_LINK_AT_FIRST < links;
+        return links >= INITIAL_LINKS_MIN && highestNumber / INITIAL_BITS_PER_LINK_MAX < links;
     }
 
     boolean hasRoomFor(int number) {
@@ -67,7 +66,7 @@ final class DenseRow {
         return kinds;
     }
 
-    /** As {@link Links#put}. */
+    /** Sets the kinds of a link; 0 removes the link. See {@link Links#put}. */
     void put(int number, int kinds) {
         int before = get(number);
         int word = number / Long.SIZE;
@@ -86,7 +85,7 @@ final class DenseRow {
         size += Integer.signum(kinds) - Integer.signum(before);
     }
 
-    /** With the lowest numbers that have one of these kinds. Answers how many it has found room for. */
+    /** Fills the array with the lowest numbers that have one of these kinds. Returns how many numbers were stored. */
     int fill(int[] numbers, int kinds) {
         int count = 0;
         for (int word = 0; word < words && count < numbers.length; word++) {
@@ -97,7 +96,7 @@ final class DenseRow {
         return count;
     }
 
-    /** In the order of their numbers. */
+    /** Visits the links in ascending order of their numbers. */
     void forEach(Links.Visitor visitor) {
         for (int word = 0; word < words; word++) {
             for (long left = bits(word, WatchKind.ALL_BITS); left != 0; left &= left - 1) {

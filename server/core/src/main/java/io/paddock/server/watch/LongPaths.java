@@ -14,14 +14,14 @@ final class LongPaths {
     private int limit;
     private long heapBytes;
 
-    /** One from which paths are only read, by any thread. */
+    /** Returns a read-only copy that any thread may use. */
     LongPaths frozen() {
         LongPaths frozen = new LongPaths();
         frozen.paths = Arrays.copyOf(paths, limit);
         return frozen;
     }
 
-    /** Keeps a copy and answers with its number. */
+    /** Stores a copy of the path, and returns its number. */
     int add(byte[] utf8) {
         int number = freeCount > 0 ? free[--freeCount] : limit++;
         if (number == paths.length) {
@@ -33,7 +33,7 @@ final class LongPaths {
         return number;
     }
 
-    /** Not to be changed. */
+    /** Returns the stored array, which the caller must not modify. */
     byte[] get(int number) {
         return paths[number];
     }

@@ -12,7 +12,7 @@ final class PackedPaths {
 
     private final byte[] bytes;
 
-    /** Where each begins, and behind them where the last one ends. */
+    /** The start offset of each path, followed by the end offset of the last path. */
     private final int[] starts;
 
     private int size;
@@ -36,7 +36,7 @@ final class PackedPaths {
         return Arrays.compareUnsigned(bytes, starts[one], starts[one + 1], bytes, starts[other], starts[other + 1]);
     }
 
-    /** All indexes in the order of their paths. The JDK sorts ints by nothing but their values. */
+    /** Returns all indexes, sorted by their paths. The sort is hand-written because the JDK cannot sort an int array with a comparator. */
     int[] inOrder() {
         int[] order = new int[size];
         Arrays.setAll(order, index -> index);
@@ -44,7 +44,7 @@ final class PackedPaths {
         return order;
     }
 
-    /** Both hold the same in that range, which is then sorted in the second. */
+    /** Sorts the range into {@code sorted}. On entry, both arrays must have the same elements in that range. */
     private void mergeSort(int[] spare, int[] sorted, int from, int to) {
         if (to - from < 2) {
             return;

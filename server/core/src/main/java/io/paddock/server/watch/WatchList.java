@@ -17,18 +17,18 @@ import java.util.function.IntFunction;
  */
 public final class WatchList {
 
-    /** The ints for a path while it is sorted, without its bytes. */
+    /** The bytes per path for the int arrays used during sorting, excluding the path's text. */
     private static final int PATH_BYTES = 6 * Integer.BYTES;
 
-    /** A watch in its table's capture, here, and in {@link #byPath}. */
+    /** The bytes per watch: one int each in its table's capture, in this list, and in {@link #byPath}. */
     private static final int WATCH_BYTES = 3 * Integer.BYTES;
 
     private static final int ARRAY_BYTES_MAX = Integer.MAX_VALUE - 8;
 
-    /** In order, each once. */
+    /** The distinct paths, sorted. */
     private final List<String> paths;
 
-    /** Indexes of {@link #paths}, in order. */
+    /** For each session, the sorted indexes of its paths in {@link #paths}. */
     private final Map<Long, int[]> pathsBySession;
 
     private final long heapBytes;
@@ -39,7 +39,7 @@ public final class WatchList {
         this.pathsBySession = pathsBySession;
     }
 
-    /** Null if it would take more than so many bytes of the heap. */
+    /** Builds the list. Returns null if it would need more than {@code bytesMax} bytes of heap. */
     public static WatchList tryMake(List<DataWatches> tables, long bytesMax) {
         List<WatchedPaths> watched = tables.stream().map(DataWatches::paths).toList();
         long count = watched.stream().mapToLong(WatchedPaths::size).sum();
@@ -59,7 +59,7 @@ public final class WatchList {
         return new WatchList(view(distinct.length, rank -> all.text(distinct[rank])), bySession(tables, ranks), bytes);
     }
 
-    /** Answers the paths in order, each once, and notes for each of all where it stands among these. */
+    /** Returns the indexes of the distinct paths, sorted by path. Stores in {@code ranks} the position of each path in that result. */
     private static int[] rank(PackedPaths all, int[] ranks) {
         int[] order = all.inOrder();
         int distinct = 0;
@@ -72,7 +72,7 @@ public final class WatchList {
         return Arrays.copyOf(order, distinct);
     }
 
-    /** @param ranks of the paths of one table after the other */
+    /** @param ranks the rank of each path, for all tables in sequence */
     private static Map<Long, int[]> bySession(List<DataWatches> tables, int[] ranks) {
         Map<Long, int[]> bySession = new LinkedHashMap<>();
         int index = 0;
@@ -87,7 +87,7 @@ public final class WatchList {
         return bySession;
     }
 
-    /** What it takes, generously. */
+    /** Returns an upper estimate of this list's heap usage. */
     public long heapBytes() {
         return heapBytes;
     }
@@ -106,7 +106,7 @@ public final class WatchList {
         return sorted;
     }
 
-    /** The paths of each in order. */
+    /** Returns the sorted paths of each session. */
     public Map<Long, List<String>> bySession() {
         Map<Long, List<String>> bySession = new LinkedHashMap<>();
         pathsBySession.forEach((session, indexes) ->
@@ -114,7 +114,10 @@ public final class WatchList {
         return bySession;
     }
 
-    /** The paths in order, each with its sessions in the order of {@link #bySession}. To be walked over: a look-up does that too. */
+    /**
+     * Returns the sorted paths, each with its sessions in the order of {@link #bySession}. Meant for iteration: a lookup by key scans the
+     * whole map.
+     */
     public Map<String, List<Long>> byPath() {
         int[] starts = new int[paths.size() + 1];
         for (int[] indexes : pathsBySession.values()) {

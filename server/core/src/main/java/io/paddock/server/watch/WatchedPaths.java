@@ -22,10 +22,10 @@ public final class WatchedPaths {
     }
 
     /**
-     * How many paths several tables have together. They are told apart by hashes: among ten million, two count as one in three of a million
-     * calls.
+     * Returns the number of distinct paths in several tables. Paths are compared by hash, so with 10 million paths about 3 in a million
+     * calls count two different paths as one.
      *
-     * @param seed unknown to clients
+     * @param seed the hash seed, which clients must not know
      */
     public static int distinct(List<WatchedPaths> ofTables, long seed) {
         PathHash hash = new PathHash(seed);
@@ -47,17 +47,17 @@ public final class WatchedPaths {
         return numbers.cardinality();
     }
 
-    /** All numbers are below this. */
+    /** Returns an exclusive upper bound on the path numbers. */
     int limit() {
         return places.length;
     }
 
-    /** The next number in use from this one on; -1 if there is none. */
+    /** Returns the lowest path number in use that is at least {@code number}, or -1 if there is none. */
     int next(int number) {
         return numbers.nextSetBit(number);
     }
 
-    /** Of all paths together. */
+    /** Returns the total length of all paths in bytes. */
     long bytes() {
         long bytes = 0;
         for (int p = next(0); p >= 0; p = next(p + 1)) {

@@ -19,7 +19,7 @@ final class WatchersByPath {
         return dataPaths;
     }
 
-    /** The kinds of that pair, as bits, were these and become those. */
+    /** Changes the watch kinds that the watcher has on the path. {@code before} and {@code after} are bit masks of kinds. */
     void change(int path, int watcher, int before, int after) {
         dataPaths -= dataCount(path);
         for (WatchKind kind : WatchKind.ALL) {
@@ -30,7 +30,7 @@ final class WatchersByPath {
         dataPaths += dataCount(path);
     }
 
-    /** Whether anybody has a watch of one of these kinds there. */
+    /** Returns true if the path has a watch of any of these kinds. */
     boolean has(int path, int kinds) {
         for (WatchKind kind : WatchKind.ALL) {
             if (kind.isAmong(kinds) && !of(kind).isEmpty(path)) {
