@@ -20,8 +20,8 @@ import java.util.function.Function;
  */
 public final class Activity {
 
-    /** A path with less than this part of everything, by each measure, counts with its parent. */
-    private static final double PART_MIN = 0.02;
+    /** A path with less than this share of the total, by every measure, is merged into its parent. */
+    private static final double SHARE_MIN = 0.02;
 
     /**
      * A client or a path, with its load per second.
@@ -98,7 +98,7 @@ public final class Activity {
         return top(sums, by, max);
     }
 
-    /** Behind all that are as deep. */
+    /** Inserts the path after all paths that are at least as deep. */
     private static void insert(List<Path> deepestFirst, int from, Path path) {
         int i = from;
         while (i < deepestFirst.size() && depth(deepestFirst.get(i)) >= depth(path)) {
@@ -117,7 +117,7 @@ public final class Activity {
 
     private boolean isSmall(Sum sum) {
         for (Measure measure : Measure.values()) {
-            if (total.of(measure) > 0 && sum.of(measure) >= PART_MIN * total.of(measure)) {
+            if (total.of(measure) > 0 && sum.of(measure) >= SHARE_MIN * total.of(measure)) {
                 return false;
             }
         }

@@ -17,7 +17,7 @@ public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals)
     /** The quantity by which activity is ranked. */
     public enum Measure {
         REQUESTS,
-        /** Of requests and replies. */
+        /** The bytes of requests and replies. */
         BYTES,
         /** Nanoseconds from the arrival of a request to its reply. */
         TIME
@@ -54,7 +54,7 @@ public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals)
      */
     public record Slow(RequestSummary asked, int bytes, long ms, long answeredMs) {
 
-        /** For the log; control characters in a path would forge lines. */
+        /** Formats the request for the log. Control characters in the path are replaced, because they could forge log lines. */
         @Override
         public String toString() {
             String path =

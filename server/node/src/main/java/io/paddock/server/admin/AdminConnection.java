@@ -18,7 +18,10 @@ import java.net.Socket;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 
-/** The client's side of one {@link AdminRequest}. After {@link #send}, it is the body of the response. Blocks; used by one thread. */
+/**
+ * The client side of one {@link AdminRequest}. After {@link #send}, this stream reads the response body. Its methods block. Used by one
+ * thread.
+ */
 public final class AdminConnection extends InputStream {
 
     private static final int CONNECT_MS_MAX = 5_000;
@@ -28,15 +31,15 @@ public final class AdminConnection extends InputStream {
     private int position;
 
     /**
-     * Opens the connection. Close it also if this fails.
+     * Opens the connection. The caller must call {@link #close} even if this method fails.
      *
      * @param tls null for plaintext
-     * @param silenceMsMax the longest wait for each part of a response
+     * @param readTimeoutMs the read timeout for each part of a response
      */
-    public void connect(InetSocketAddress server, TlsContext tls, int silenceMsMax) throws IOException {
-        socket.connect(server, Math.min(CONNECT_MS_MAX, silenceMsMax));
+    public void connect(InetSocketAddress server, TlsContext tls, int readTimeoutMs) throws IOException {
+        socket.connect(server, Math.min(CONNECT_MS_MAX, readTimeoutMs));
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(silenceMsMax);
+        socket.setSoTimeout(readTimeoutMs);
         if (tls != null) {
             SSLSocket secure = (SSLSocket) tls.sslContext()
                     .getSocketFactory()
@@ -49,7 +52,7 @@ public final class AdminConnection extends InputStream {
                 .write(new WireOutput().int32(AdminRequest.PREFIX).toByteArray());
     }
 
-    /** A server without SASL sends no token. The connection then continues with its other identities. */
+    /** Authenticates with SASL. A server without SASL sends no token, and the connection then continues with its other identities. */
     public void authenticate(SaslInitiator sasl, byte[] firstToken) throws IOException {
         byte[] token = firstToken;
         while (token != null && exchange(OpCode.SASL.code(), new Sasl(token)::write)) {
@@ -61,7 +64,10 @@ public final class AdminConnection extends InputStream {
         exchange(OpCode.AUTH.code(), new Auth(0, scheme, credentials)::write);
     }
 
-    /** Returns the HTTP status. If an authentication has failed, this sends nothing, and the response is that refusal. */
+    /**
+     * Sends the request and returns the HTTP status. If authentication has failed, this method sends nothing, and the response is that
+     * failure.
+     */
     public int send(AdminRequest request) throws IOException {
         exchange(AdminRequest.OPCODE, request::write);
         return page.status();
@@ -87,8 +93,8 @@ public final class AdminConnection extends InputStream {
             }
             page = AdminRequest.Page.read(new WireInput(in.readNBytes(length)));
             position = 0;
-        } catch (MalformedRecord cut) {
-            throw new IOException("the server closed the connection early; see its log", cut);
+        } catch (MalformedRecord truncated) {
+            throw new IOException("the server closed the connection early; see its log", truncated);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * use any name. A page cannot pose as such a program: it can replace {@code User-Agent} and drop {@code Referer}, but
  * the browser always sends {@code Accept-Language}, and it sends {@code Origin} with every POST.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class BrowserGuard {
 
@@ -53,7 +53,7 @@ public final class BrowserGuard {
         return isFromBrowser(headers) ? unknownHost(headers) : null;
     }
 
-    /** As {@link #hostRefusal}, for routes that only browsers use. */
+    /** Like {@link #hostRefusal}, but checks every request. Used for routes that only browsers use. */
     public String unknownHost(HttpHeaders headers) {
         String host = headers.get(HttpHeaderNames.HOST, "");
         String name = PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);

@@ -5,25 +5,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * A result of {@link ServerView} that counts against a heap budget until the caller has sent and released it. Any
- * thread.
- */
+/** A result of {@link ServerView} that counts against a heap budget until the caller has sent and released it. Thread-safe. */
 public final class BudgetedMap<K, V> extends AbstractMap<K, V> {
 
     private final Map<K, V> content;
-    private final Runnable onGivenBack;
-    private final AtomicBoolean givenBack = new AtomicBoolean();
+    private final Runnable onRelease;
+    private final AtomicBoolean released = new AtomicBoolean();
 
-    public BudgetedMap(Map<K, V> content, Runnable onGivenBack) {
+    public BudgetedMap(Map<K, V> content, Runnable onRelease) {
         this.content = content;
-        this.onGivenBack = onGivenBack;
+        this.onRelease = onRelease;
     }
 
-    /** Does nothing for an answer that is not lent, and nothing the second time. */
-    public static void giveBack(Object answer) {
-        if (answer instanceof BudgetedMap<?, ?> lent && !lent.givenBack.getAndSet(true)) {
-            lent.onGivenBack.run();
+    /** Releases the budget of a result. Does nothing if the result is not a {@code BudgetedMap} or has already been released. */
+    public static void giveBack(Object result) {
+        if (result instanceof BudgetedMap<?, ?> budgeted && !budgeted.released.getAndSet(true)) {
+            budgeted.onRelease.run();
         }
     }
 

@@ -13,31 +13,31 @@ import java.util.function.Function;
  */
 final class Listing<K, V> implements Iterator<String>, AutoCloseable {
 
-    /** A piece ends with the line that makes it so long. */
+    /** A chunk ends with the first line that reaches this length. */
     static final int PIECE_CHARS = 64 << 10;
 
     private final Iterator<? extends Map.Entry<K, ? extends Collection<V>>> groups;
-    private final Map<K, ?> lent;
+    private final Map<K, ?> budgeted;
     private final Function<K, String> heading;
     private final Function<V, String> line;
-    private final String behind;
+    private final String footer;
 
-    private final StringBuilder piece;
+    private final StringBuilder chunk;
     private Iterator<V> lines = Collections.emptyIterator();
     private boolean ended;
 
     Listing(
-            String before,
+            String header,
             Map<K, ? extends Collection<V>> groups,
             Function<K, String> heading,
             Function<V, String> line,
-            String behind) {
-        this.piece = new StringBuilder(before);
+            String footer) {
+        this.chunk = new StringBuilder(header);
         this.groups = groups.entrySet().iterator();
-        this.lent = groups;
+        this.budgeted = groups;
         this.heading = heading;
         this.line = line;
-        this.behind = behind;
+        this.footer = footer;
     }
 
     static String session(long id) {
@@ -54,27 +54,27 @@ final class Listing<K, V> implements Iterator<String>, AutoCloseable {
         if (ended) {
             throw new NoSuchElementException();
         }
-        while (!ended && piece.length() < PIECE_CHARS) {
+        while (!ended && chunk.length() < PIECE_CHARS) {
             if (lines.hasNext()) {
-                piece.append('\t').append(line.apply(lines.next())).append('\n');
+                chunk.append('\t').append(line.apply(lines.next())).append('\n');
             } else if (groups.hasNext()) {
                 Map.Entry<K, ? extends Collection<V>> group = groups.next();
-                piece.append(heading.apply(group.getKey())).append('\n');
+                chunk.append(heading.apply(group.getKey())).append('\n');
                 lines = group.getValue().iterator();
             } else {
-                piece.append(behind);
+                chunk.append(footer);
                 close();
             }
         }
-        String text = piece.toString();
-        piece.setLength(0);
+        String text = chunk.toString();
+        chunk.setLength(0);
         return text;
     }
 
-    /** For who does not take all of it. */
+    /** Releases the heap budget. A caller that does not read all chunks must call this method. */
     @Override
     public void close() {
         ended = true;
-        BudgetedMap.giveBack(lent);
+        BudgetedMap.giveBack(budgeted);
     }
 }

@@ -2,20 +2,20 @@ package io.paddock.server.admin;
 
 import java.util.OptionalLong;
 
-/** Moves the leadership and clients away from a server. Implemented by the runtime. Any thread may call it; a call waits for some seconds at most. */
+/** Moves the leadership and clients away from a server. Implemented by the runtime. Thread-safe; a call blocks for a few seconds at most. */
 public interface Maintenance {
 
     /**
      * The result of a drain.
      *
-     * @param transferFailure why the server could not pass on its leadership; null if it did, or was not the leader
+     * @param transferFailure why the server could not transfer its leadership; null if it did, or was not the leader
      */
     record Drained(int connectionsClosed, String transferFailure) {}
 
     /** Returns the id of the new leader. Without a successor, the leader chooses the first follower that is ready. */
     long transferLeadership(OptionalLong successor) throws InterruptedException, MaintenanceFailure;
 
-    /** Refuses sessions from now on, passes on the leadership, and closes all client connections. */
+    /** Refuses sessions from now on, transfers the leadership, and closes all client connections. */
     Drained drain() throws InterruptedException, MaintenanceFailure;
 
     /** Accepts sessions again. */

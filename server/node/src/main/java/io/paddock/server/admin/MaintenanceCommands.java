@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The AdminServer's {@link Maintenance} commands: checks their parameters and names the fields of their responses. The names for shedding are those of
- * ZooKeeper's {@code shed_connections}. Any thread.
+ * Validates the parameters of the AdminServer's {@link Maintenance} commands, and builds the fields of their responses. The names for
+ * shedding match ZooKeeper's {@code shed_connections}. Thread-safe.
  */
 public final class MaintenanceCommands {
 
@@ -29,7 +29,7 @@ public final class MaintenanceCommands {
     private MaintenanceCommands() {}
 
     /**
-     * Throws {@link IllegalArgumentException} with a message for the caller if a parameter is wrong.
+     * Parses a command. Throws {@link IllegalArgumentException} with a message for the caller if a parameter is invalid.
      *
      * @param query the parameters in the URL
      * @param body empty, or a JSON object with further parameters

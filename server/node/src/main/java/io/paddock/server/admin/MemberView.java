@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The queries and commands of operators that concern a server's part in an ensemble. Any thread may call them. The
- * default methods are the responses of a standalone server.
+ * The operator queries and commands that concern a server's role in an ensemble. Thread-safe. The default methods implement a standalone
+ * server.
  */
 public interface MemberView {
 
     MemberView STANDALONE = new MemberView() {};
 
-    /** Returns the current members, which need not include this server. Never waits. */
+    /** Returns the current members, which need not include this server. Never blocks. */
     default Ensemble members() {
         return null;
     }
@@ -42,12 +42,12 @@ public interface MemberView {
 
     default void resetProposalSizes() {}
 
-    /** Returns the time span of the writes that this server may lack, or null unless it is an observer. Never waits. */
+    /** Returns the time span of the writes that this observer may be missing, or null if this server is not an observer. Never blocks. */
     default Long observerLagMs() {
         return null;
     }
 
-    /** Returns the addresses of the connected followers and observers, by server id. Never waits. */
+    /** Returns the addresses of the connected followers and observers, by server id. Never blocks. */
     default Map<Long, InetSocketAddress> learners() {
         return Map.of();
     }
@@ -63,7 +63,7 @@ public interface MemberView {
     /** Closes the connection of a learner, which may reconnect. */
     default void endLearner(long sid) {}
 
-    /** Moves this observer to that observer master. Returns false if it cannot observe there, or is too busy. */
+    /** Moves this observer to the given observer master. Returns false if this server cannot observe through that master, or is too busy. */
     default boolean tryObserveThrough(long master) {
         return false;
     }

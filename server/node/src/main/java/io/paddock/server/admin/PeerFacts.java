@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  *
  * @param release see {@link Version#paddock}; null for a release that does not report it
  * @param admin null if the server has no AdminServer, or does not report it
- * @param adminRequests null if the client port does not take them
- * @param requests the number of answered requests since the start; -1 if it is not reported
+ * @param adminRequests null if the client port does not accept admin requests
+ * @param requests the number of requests completed since startup; -1 if it is not reported
  * @param micros the sum of their latencies
  * @param missingFile a data file that the server's next start needs and that has vanished; null if there is none
  */
@@ -31,15 +31,15 @@ public record PeerFacts(
     /**
      * Where an AdminServer listens.
      *
-     * @param https it accepts TLS, and possibly plain HTTP too
-     * @param loopbackOnly other machines cannot reach it
+     * @param https true if it accepts TLS, and possibly plain HTTP too
+     * @param loopbackOnly true if other machines cannot reach it
      */
     public record Admin(boolean https, int port, boolean loopbackOnly) {}
 
     /**
      * How to send admin requests to the client port.
      *
-     * @param instance a random name of this server until its next start
+     * @param instance a random name that identifies this server until it restarts
      * @param tlsPort the client port that accepts TLS, or 0
      */
     public record AdminRequests(String instance, int tlsPort) {}
@@ -53,7 +53,7 @@ public record PeerFacts(
     private static final Pattern MISSING_FILE = Pattern.compile("(?m)^Missing file: ([\\w.]{1,64})$");
     private static final int PORT_MAX = 65_535;
 
-    /** Ignores the lines that it does not understand. */
+    /** Parses a response to {@code peer}, and ignores unknown lines. */
     public static PeerFacts parse(String response) {
         Matcher release = RELEASE.matcher(response);
         Matcher admin = ADMIN.matcher(response);
@@ -78,7 +78,7 @@ public record PeerFacts(
                 missing.find() ? missing.group(1) : null);
     }
 
-    /** The line about a drain stays last, because scripts of earlier releases expect it there. */
+    /** The line that reports a drain must stay last, because scripts of earlier releases expect it there. */
     String text() {
         StringBuilder text = new StringBuilder("Release: " + release + "\n");
         if (admin != null) {

@@ -2,28 +2,28 @@ package io.paddock.server.admin;
 
 import java.util.concurrent.TimeUnit;
 
-/** Allows one request per interval. Owned by the thread of the port. */
+/** Allows one request per interval. Owned by the port's event loop. */
 public final class RateLimit {
 
     private final long intervalNanos;
-    private boolean any;
+    private boolean hasRecentRequest;
     private long lastNanos;
 
     public RateLimit(long interval, TimeUnit unit) {
         this.intervalNanos = unit.toNanos(interval);
     }
 
-    /** What was let through last came to nothing. */
+    /** Allows the next request at once. Called if the last allowed request had no effect. */
     public void forget() {
-        any = false;
+        hasRecentRequest = false;
     }
 
-    /** Takes the time of the monotonic clock. */
+    /** Returns true if a request is allowed now, and if so starts a new interval. The time is from the monotonic clock. */
     public boolean allows(long nowNanos) {
-        if (any && nowNanos - lastNanos < intervalNanos) {
+        if (hasRecentRequest && nowNanos - lastNanos < intervalNanos) {
             return false;
         }
-        any = true;
+        hasRecentRequest = true;
         lastNanos = nowNanos;
         return true;
     }

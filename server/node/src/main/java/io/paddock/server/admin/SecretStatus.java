@@ -5,10 +5,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The lines of {@code peer} about a server's session secrets. A secret appears as its fingerprint, and ZooKeeper's password as {@code computed}.
+ * A server's session secrets, as reported by the command {@code peer}. A secret appears as its fingerprint. ZooKeeper's way of computing
+ * session passwords appears as {@code computed}.
  *
- * @param issued null if the server only accepts secrets
- * @param accepted sorted; includes the issued one
+ * @param issued the secret that the server uses for new sessions; null if the server only accepts secrets
+ * @param accepted the accepted secrets, sorted, including the issued secret
  * @param sessions null if the server is not serving, or is too busy
  */
 public record SecretStatus(String issued, List<String> accepted, Sessions sessions) {
@@ -41,7 +42,7 @@ public record SecretStatus(String issued, List<String> accepted, Sessions sessio
                         : null);
     }
 
-    /** The same text for all servers with equivalent files. */
+    /** Describes the secrets. The text is the same on all servers with equivalent secret files. */
     public String secrets() {
         return "issues " + (issued == null ? NONE : issued) + ", accepts " + String.join(" ", accepted);
     }

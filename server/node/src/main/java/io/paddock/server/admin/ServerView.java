@@ -13,24 +13,24 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The queries and commands of operators. The runtime implements them, and any thread may call them.
+ * The queries and commands that operators can run. Implemented by the runtime. Thread-safe.
  *
- * <p>{@link #mode}, {@link #whyNotServing}, {@link #member} and {@link #tuning} never wait, and work at any time. The
- * other methods are for a server that serves, and most of them wait for the thread that owns the data. Each result is
- * immutable and shows one moment, but two results may show different moments.
+ * <p>{@link #mode}, {@link #whyNotServing}, {@link #member} and {@link #tuning} never block, and work at any time. The other methods
+ * require a server that is serving, and most of them wait for the thread that owns the data. Each result is an immutable view of one point
+ * in time, but two results may show different points in time.
  */
 public interface ServerView {
 
     Mode mode();
 
-    /** Returns a sentence that explains why the server does not serve, or null. */
+    /** Returns a sentence that explains why the server is not serving, or null. */
     String whyNotServing();
 
     MemberView member();
 
     StatusView status();
 
-    /** Returns all client connections, including the connection that asks. */
+    /** Returns all client connections, including the connection that sent the command. */
     List<ConnectionView> connections();
 
     /** Resets the statistics of each connection ({@code crst}). */
@@ -54,34 +54,34 @@ public interface ServerView {
     Collection<String> ephemeralsOf(long session);
 
     /**
-     * Returns the watched paths of each session, in the order to show. ZooKeeper's {@code wch*} commands leave out child
+     * Returns the watched paths of each session, in display order. ZooKeeper's {@code wch*} commands leave out child
      * watches, and so does this method. The result may be a {@link BudgetedMap}.
      *
      * @throws ReportTooLong if there are too many watches
      */
     Map<Long, ? extends Collection<String>> watches();
 
-    /** The same as {@link #watches}, sorted by path. */
+    /** Like {@link #watches}, but grouped and sorted by path. */
     Map<String, ? extends Collection<Long>> watchesByPath();
 
-    /** Counts {@link #watches} without copying them, because monitoring systems ask often. */
+    /** Counts {@link #watches} without copying them, because monitoring systems poll these totals often. */
     WatchTotals watchTotals();
 
-    /** Returns what these sessions own, with at most {@code pathsMax} paths of each kind for each session. */
+    /** Returns the ephemeral znodes and watches of these sessions, with at most {@code pathsMax} paths of each kind per session. */
     Map<Long, SessionResources> holdings(List<Long> sessions, int pathsMax);
 
-    /** Returns the session journal and the clients' load. Never waits. */
+    /** Returns the session journal and the clients' load. Never blocks. */
     SessionSource sessionSource();
 
     /** Returns samples of the requests of the last minute. */
     ActivityView activity();
 
-    /** Returns null without an access policy. Does not wait. */
+    /** Returns null if there is no access policy. Never blocks. */
     default PolicyView policyView() {
         return null;
     }
 
-    /** Returns null without a session secret. Waits only if it has to count the sessions. */
+    /** Returns null if there is no session secret. Blocks only if it has to count the sessions. */
     default SecretStatus secretStatus(boolean countSessions) {
         return null;
     }
@@ -91,7 +91,7 @@ public interface ServerView {
         return null;
     }
 
-    /** Largest first, regardless of ACLs. The result can be a minute old, and can arrive on any thread. */
+    /** Returns the largest subtrees, largest first, regardless of ACLs. The result can be a minute old, and can complete on any thread. */
     CompletableFuture<List<SubtreeView>> largestSubtrees();
 
     /** Returns the tree's digests at the latest multiples of 128 zxids, oldest first. */
@@ -113,21 +113,21 @@ public interface ServerView {
     void tune(Tunable setting, Object value);
 
     /**
-     * The numbers of {@code srvr}.
+     * The values that {@code srvr} reports.
      *
      * @param lastZxid the zxid of the tree; on a leader, at least the start of its epoch
-     * @param connections client connections, including the connection that asks
+     * @param connections client connections, including the connection that sent the command
      * @param outstanding requests that were accepted and have no response yet
      * @param clientPort the bound port, which differs from a configured port 0; -1 if there is none
      */
     record StatusView(
             long lastZxid, int connections, long outstanding, long nodes, int clientPort, int secureClientPort) {}
 
-    /** What an operator may do to a session. */
+    /** An action that an operator can apply to a session. */
     enum SessionAction {
         /** Closes the session as its client would, which deletes its ephemeral znodes. */
         END_SESSION,
-        /** The client may reconnect. */
+        /** Closes the connection only. The client may reconnect. */
         CLOSE_CONNECTION,
         RESET_STATISTICS
     }
@@ -138,7 +138,7 @@ public interface ServerView {
     /** A session's ephemeral znodes, and its watches on this server. */
     record SessionResources(int ephemeralCount, List<String> ephemerals, int watchCount, List<String> watches) {}
 
-    /** The figures of a remainder leave out a part that has its own entry. */
+    /** The size of a subtree. If {@code isRemainder} is true, the figures exclude a part of the subtree that has its own entry. */
     record SubtreeView(String path, long bytes, int znodes, boolean isRemainder) {
 
         public Map<String, Object> fields() {

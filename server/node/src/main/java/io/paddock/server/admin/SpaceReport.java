@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The space metrics for people to read, in the command {@code used} and in the console. It names no znodes.
+ * The space metrics in readable form, for the command {@code used} and the console. The report names no znodes.
  *
  * <p>{@code zkServer.sh status} prints this text, and scripts search that output. So the text avoids "Mode", the roles, "running", "error" and "refused".
  *
- * @param restriction a sentence on the writes that fail for lack of space; null if none do
+ * @param restriction a sentence that says which writes fail for lack of space; null if no writes fail
  */
 public record SpaceReport(List<Row> rows, String restriction) {
 
     /** The share of a memory limit at which the server warns. */
     public static final double WARN_SHARE = 0.8;
 
-    /** The share of its limit from which the tree sets {@link Metric#SPACE_REFUSES_GROWTH}. */
+    /** The share of its limit at which the tree counts as full, and can be the cause of {@link Metric#SPACE_REFUSES_GROWTH}. */
     private static final double FULL_SHARE = 0.99;
 
     /** Uncollected garbage alone can take a healthy heap to about 80 %. */
@@ -56,11 +56,11 @@ public record SpaceReport(List<Row> rows, String restriction) {
     }
 
     /**
-     * The use of one resource.
+     * The usage of one resource.
      *
      * @param limitBytes -1 without a limit
      * @param note empty, or a clause that follows the figures
-     * @param isLow whether an operator should look at it
+     * @param isLow true if the remaining space is low enough to need an operator's attention
      */
     public record Row(String name, long usedBytes, long limitBytes, String note, boolean isLow) {
 
@@ -132,7 +132,7 @@ public record SpaceReport(List<Row> rows, String restriction) {
         return value(metrics, Metric.SPACE_REFUSES_GROWTH) == 1 ? cause(metrics).text() : null;
     }
 
-    /** The leader refuses growth for the tree or for the disks. So if the tree has space, the disks are the cause. */
+    /** The leader refuses growth when either the tree or the disks are full. So if the tree has space, the disks are the cause. */
     private static Shortage cause(Metrics metrics) {
         long limitBytes = value(metrics, Metric.TREE_LIMIT_BYTES);
         boolean isTreeFull = limitBytes > 0 && value(metrics, Metric.TREE_BYTES) >= FULL_SHARE * limitBytes;
@@ -142,7 +142,7 @@ public record SpaceReport(List<Row> rows, String restriction) {
         } else if (isOwnDiskLow) {
             return Shortage.OWN_DISK;
         }
-        // An observer with a lower limit than the leader's cannot tell from its own figures.
+        // An observer with a lower tree limit than the leader's cannot determine the cause from its own figures.
         return isTreeFull ? Shortage.TREE_OR_OTHER_DISKS : Shortage.OTHER_DISKS;
     }
 
