@@ -9,10 +9,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Runs the console's work that waits for a disk or for other threads, and limits the requests that have such work. Owned by the thread of the port. */
+/** Runs console work that blocks on a disk or on other threads, and limits the number of such requests. Owned by the port's event loop. */
 final class Background {
 
-    /** This bounds the queue, the responses in memory, and the connections to each other server. */
+    /** The maximum number of requests in flight. This bounds the queue, the responses in memory, and the connections per server. */
     private static final int REQUESTS_MAX = 8;
 
     private static final int IDLE_SECONDS = 10;
@@ -27,7 +27,7 @@ final class Background {
 
     private int requests;
 
-    /** Starts a request unless too many are in flight. The result completes on the thread of the port. */
+    /** Starts a request unless too many are in flight. The result completes on the port's event loop. */
     <T> CompletableFuture<T> limited(Executor port, Supplier<CompletableFuture<T>> request) {
         if (requests == REQUESTS_MAX) {
             throw busy();
@@ -37,7 +37,7 @@ final class Background {
         return result.whenCompleteAsync((value, failure) -> requests--, port);
     }
 
-    /** For a step of a {@linkplain #limited limited} request. Any thread. */
+    /** Runs one step of a {@linkplain #limited limited} request on the background thread. Any thread may call this method. */
     <T> CompletableFuture<T> call(Supplier<T> work) {
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends the names of a znode's children, one line per page, and sets a child watch. The browser sorts and keeps the names, so the server holds one
- * page at a time. Owned by the thread of the port.
+ * page at a time. Owned by the port's event loop.
  */
 final class ChildListing implements LineStream.Source {
 

@@ -9,10 +9,11 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads the children of a znode page by page, in the order of their creation. It returns every child that exists throughout the listing, and may
- * return a child twice if others change the znode meanwhile. Owned by the thread of the port.
+ * return a child twice if other clients change the znode meanwhile. Owned by the port's event loop.
  *
- * <p>Among the children that one multi has created, the cursor is an offset, and a deletion shifts it. A page that starts there therefore asks for
- * the previous name again. If another name comes, the pager returns to the first child of that multi.
+ * <p>Among the children that one multi has created, the cursor is an offset, which a deletion can shift. A page that starts at such an
+ * offset therefore requests the previous name again. If the reply starts with a different name, the pager restarts at the first child of
+ * that multi.
  */
 final class ChildPager {
 
@@ -42,7 +43,7 @@ final class ChildPager {
         return czxid != ChildrenPageReply.END;
     }
 
-    /** Reads at most so many names. A page may be empty although more follow. */
+    /** Reads at most {@code namesMax} names. A page may be empty although more pages follow. */
     CompletableFuture<Page> next(int namesMax) {
         int overlap = previous == null ? 0 : 1;
         return tree.ask(new GetChildrenPage(path, namesMax + overlap, czxid, offset - overlap, watch))

@@ -39,32 +39,32 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Handles the requests of the console page. {@code live} is the page's event stream. The other requests query the
- * server, or read or change the tree. Owned by the thread of the port.
+ * server, or read or change the tree. Owned by the port's event loop.
  */
 public final class Console implements WebPages {
 
     private static final String ROOT = "/console";
-    private static final String QUESTIONS = START + "api/";
+    private static final String API_PREFIX = START + "api/";
 
-    /** These reveal nothing about znodes. */
+    /** These requests reveal nothing about znodes. */
     private static final List<String> STATUS_REQUESTS = List.of("server", "verdict", "sessions");
 
-    /** What a request has besides data: paths, above all. */
+    /** The space reserved for the parts of a request other than znode data, mainly paths. */
     private static final int OTHER_BYTES = 8 << 10;
 
     /** The xid and the type that precede the record of a request. */
     private static final int REQUEST_HEADER_BYTES = 8;
 
-    /** Searches, exports and listings for a delete that may run at once. This bounds their memory and their load on the server. */
+    /** The maximum number of concurrent searches, exports and listings for a delete. This bounds their memory and their load on the server. */
     private static final int WALKS_MAX = 4;
 
     private final int dataBytesMax;
     private final int importBytesMax;
     private final AccessConfig access;
-    private final SameOriginCheck gate;
+    private final SameOriginCheck originCheck;
     private final TreeAccess tree;
     private final PageFiles files = new PageFiles();
-    private final ConsoleSessions visits;
+    private final ConsoleSessions sessions;
     private final ServerFields server;
     private final Login login;
     private final EnsembleReports reports;
@@ -72,16 +72,16 @@ public final class Console implements WebPages {
     private int walks;
 
     /**
-     * @param door by which pages become clients
-     * @param tls for asking other servers on their secure client ports; null if TLS is not configured for clients
-     * @param https for asking their AdminServers; null if this one has no HTTPS
+     * @param connector connects console pages to the server as clients
+     * @param tls used to query other servers on their secure client ports; null if TLS is not configured for clients
+     * @param https used to query the other servers' AdminServers; null if this server's AdminServer has no HTTPS
      */
     public Console(
             ServerConfig config,
             Metrics metrics,
             ServerView server,
             EnsembleHealth health,
-            InProcessConnector door,
+            InProcessConnector connector,
             DataAccess data,
             Permissions permissions,
             HistoryService history,
@@ -92,9 +92,9 @@ public final class Console implements WebPages {
         this.importBytesMax = config.limits().recordBytesMax() - REQUEST_HEADER_BYTES;
         this.access = config.access();
         this.health = health;
-        this.gate = new SameOriginCheck(browsers);
+        this.originCheck = new SameOriginCheck(browsers);
         this.tree = new TreeAccess(data, permissions, access.requiredSchemes());
-        this.visits = new ConsoleSessions(door, System::nanoTime);
+        this.sessions = new ConsoleSessions(connector, System::nanoTime);
         OtherMembers others = new OtherMembers(config, server, tls);
         this.server = new ServerFields(config, metrics, server, others);
         Background background = new Background();
@@ -109,11 +109,11 @@ public final class Console implements WebPages {
         return path.equals(ROOT) || path.startsWith(START);
     }
 
-    /** Only those who have logged in bring data. */
+    /** Only a user who has logged in may upload data. */
     @Override
     public boolean takesLargeBody(HttpRequest request) {
-        ConsoleSession visit = visits.of(request.headers().get(SameOriginCheck.HEADER));
-        return visit != null && visit.isLoggedIn() && request.uri().startsWith(QUESTIONS);
+        ConsoleSession session = sessions.of(request.headers().get(SameOriginCheck.HEADER));
+        return session != null && session.isLoggedIn() && request.uri().startsWith(API_PREFIX);
     }
 
     @Override
@@ -124,18 +124,18 @@ public final class Console implements WebPages {
             Channel channel,
             Executor port) {
         try {
-            gate.checkName(request);
-            if (!path.startsWith(QUESTIONS)) {
+            originCheck.checkName(request);
+            if (!path.startsWith(API_PREFIX)) {
                 return CompletableFuture.completedFuture(file(request, path));
             }
-            gate.checkOrigin(request);
-            String question = path.substring(QUESTIONS.length());
+            originCheck.checkOrigin(request);
+            String endpoint = path.substring(API_PREFIX.length());
             Sender sender = Sender.of(channel, request.headers()).unidentifiedBehindProxy(request.headers(), access);
-            if (question.equals("live")) {
+            if (endpoint.equals("live")) {
                 Credentials credentials = tree.admit(sender, request.headers());
-                return CompletableFuture.completedFuture(visits.begin(credentials, port).stream());
+                return CompletableFuture.completedFuture(sessions.begin(credentials, port).stream());
             }
-            return reply(request, sender, question, new Parameters(parameters), channel)
+            return reply(request, sender, endpoint, new Parameters(parameters), channel)
                     .exceptionally(Console::refused);
         } catch (Refusal refusal) {
             return CompletableFuture.completedFuture(refused(refusal));
@@ -158,38 +158,38 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<AdminHttpResponse> reply(
-            FullHttpRequest request, Sender sender, String question, Parameters parameters, Channel channel) {
-        ConsoleSession visit = visits.of(request.headers().get(SameOriginCheck.HEADER));
-        if (question.equals("login")) {
-            tree.checkLogin(sender, visit);
-        } else if (!STATUS_REQUESTS.contains(question)) {
-            tree.check(sender, visit);
+            FullHttpRequest request, Sender sender, String endpoint, Parameters parameters, Channel channel) {
+        ConsoleSession session = sessions.of(request.headers().get(SameOriginCheck.HEADER));
+        if (endpoint.equals("login")) {
+            tree.checkLogin(sender, session);
+        } else if (!STATUS_REQUESTS.contains(endpoint)) {
+            tree.check(sender, session);
         }
-        if (question.equals("activity") || question.equals("session")) {
-            tree.checkListing(sender, visit);
+        if (endpoint.equals("activity") || endpoint.equals("session")) {
+            tree.checkListing(sender, session);
         }
         boolean writes = request.method().equals(HttpMethod.POST);
         if (!writes && !request.method().equals(HttpMethod.GET)) {
             throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Method not allowed; use GET or POST.");
         } else if (writes) {
-            return change(entered(visit), request, question, parameters, channel.eventLoop())
+            return change(requireSession(session), request, endpoint, parameters, channel.eventLoop())
                     .thenApply(Console::ok);
         }
-        return switch (question) {
+        return switch (endpoint) {
             case "children" ->
-                CompletableFuture.completedFuture(
-                        new LineStream(new ChildListing(entered(visit).requests(), parameters.path()), () -> {}));
-            case "paths" -> walk(new SubtreePaths(entered(visit).requests(), parameters.path()));
-            case "export" -> walk(new Export(entered(visit).requests(), parameters.path()));
+                CompletableFuture.completedFuture(new LineStream(
+                        new ChildListing(requireSession(session).requests(), parameters.path()), () -> {}));
+            case "paths" -> walk(new SubtreePaths(requireSession(session).requests(), parameters.path()));
+            case "export" -> walk(new Export(requireSession(session).requests(), parameters.path()));
             case "search" ->
                 walk(new Search(
-                        entered(visit).requests(),
+                        requireSession(session).requests(),
                         parameters.path(),
                         parameters.text("text", ""),
                         parameters.text("in", "both"),
                         System::nanoTime));
-            case "download" -> entered(visit).data(parameters.path()).thenApply(Console::attachment);
-            default -> read(visit, question, parameters, channel).thenApply(Console::ok);
+            case "download" -> requireSession(session).data(parameters.path()).thenApply(Console::attachment);
+            default -> read(session, endpoint, parameters, channel).thenApply(Console::ok);
         };
     }
 
@@ -205,87 +205,87 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> read(
-            ConsoleSession visit, String question, Parameters parameters, Channel channel) {
-        Caller caller = new Caller(channel, visit == null ? null : visit.password());
-        return switch (question) {
+            ConsoleSession session, String endpoint, Parameters parameters, Channel channel) {
+        Caller caller = new Caller(channel, session == null ? null : session.password());
+        return switch (endpoint) {
             case "server" -> CompletableFuture.completedFuture(server.overview());
             case "verdict" -> health.verdict().thenApplyAsync(fields -> fields, channel.eventLoop());
             case "activity" -> reports.activity(server.activity(parameters.measure()), parameters.measure(), caller);
-            case "clients" -> reports.clients(entered(visit), parameters.text("filter", ""), caller);
-            case "story" -> reports.story(entered(visit), parameters.session(), caller);
-            case "history" -> reports.history(entered(visit), parameters, false, caller);
-            case "deletes" -> reports.history(entered(visit), parameters, true, caller);
+            case "clients" -> reports.clients(requireSession(session), parameters.text("filter", ""), caller);
+            case "story" -> reports.story(requireSession(session), parameters.session(), caller);
+            case "history" -> reports.history(requireSession(session), parameters, false, caller);
+            case "deletes" -> reports.history(requireSession(session), parameters, true, caller);
             case "sessions" -> CompletableFuture.completedFuture(server.sessions(parameters.text("filter", "")));
             case "session" -> CompletableFuture.completedFuture(server.session(parameters.session()));
             case "limits" -> CompletableFuture.completedFuture(Map.of("bodyBytesMax", importBytesMax));
             case "rows" ->
-                entered(visit)
+                requireSession(session)
                         .rows(
                                 parameters.path(),
                                 List.of(parameters.text("names", "").split("/", -1)));
-            case "node" -> entered(visit).node(parameters.path());
+            case "node" -> requireSession(session).node(parameters.path());
             case "subtrees" -> {
-                ConsoleSession asking = entered(visit);
-                yield server.largestSubtrees().thenComposeAsync(asking::readable, channel.eventLoop());
+                ConsoleSession requester = requireSession(session);
+                yield server.largestSubtrees().thenComposeAsync(requester::readable, channel.eventLoop());
             }
-            case "descendants" -> entered(visit).descendants(parameters.path());
-            default -> throw unknown(question);
+            case "descendants" -> requireSession(session).descendants(parameters.path());
+            default -> throw unknown(endpoint);
         };
     }
 
     private CompletableFuture<? extends Map<String, ?>> change(
-            ConsoleSession visit, FullHttpRequest request, String question, Parameters parameters, Executor port) {
+            ConsoleSession session, FullHttpRequest request, String endpoint, Parameters parameters, Executor port) {
         byte[] body = ByteBufUtil.getBytes(request.content());
-        int bytesMax = question.equals("import") || question.equals("raise") ? importBytesMax : dataBytesMax;
+        int bytesMax = endpoint.equals("import") || endpoint.equals("raise") ? importBytesMax : dataBytesMax;
         if (body.length > bytesMax) {
             throw Refusal.tooLarge("Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).");
-        } else if (question.equals("login")) {
-            return login.run(visit, parameters.text("scheme", "digest"), body, port);
-        } else if (!visit.isLoggedIn()) {
+        } else if (endpoint.equals("login")) {
+            return login.run(session, parameters.text("scheme", "digest"), body, port);
+        } else if (!session.isLoggedIn()) {
             throw new Refusal(HttpResponseStatus.UNAUTHORIZED, "LOGIN", "Log in before you change something.");
         }
-        return switch (question) {
+        return switch (endpoint) {
             case "create" -> {
                 String acl = parameters.text("acl", "");
-                yield visit.create(
+                yield session.create(
                         parameters.path(),
                         body,
                         acl.isEmpty() ? Acl.OPEN : NodeFields.readAcl(acl),
                         mode(parameters.text("mode", "persistent")));
             }
-            case "data" -> visit.update(new SetData(parameters.path(), body, parameters.number("version", -1)));
+            case "data" -> session.update(new SetData(parameters.path(), body, parameters.number("version", -1)));
             case "acl" ->
-                visit.update(new SetAcl(
+                session.update(new SetAcl(
                         parameters.path(),
                         NodeFields.readAcl(new String(body, StandardCharsets.UTF_8)),
                         parameters.number("version", -1)));
             case "import" ->
                 new ImportBatch(
-                                visit.requests(),
+                                session.requests(),
                                 parameters.text("overwrite", "").equals("true"))
                         .run(body);
-            case "raise" -> SequenceCounter.raiseAll(visit.requests(), body);
+            case "raise" -> SequenceCounter.raiseAll(session.requests(), body);
             case "sequence" ->
                 SequenceCounter.advance(
-                        visit.requests(), parameters.path(), parameters.number("steps", 0), importBytesMax);
+                        session.requests(), parameters.path(), parameters.number("steps", 0), importBytesMax);
             case "delete" ->
-                visit.delete(new String(body, StandardCharsets.UTF_8)
+                session.delete(new String(body, StandardCharsets.UTF_8)
                         .lines()
                         .map(Path::of)
                         .toList());
-            default -> throw unknown(question);
+            default -> throw unknown(endpoint);
         };
     }
 
-    private static Refusal unknown(String question) {
-        return new Refusal(HttpResponseStatus.NOT_FOUND, "NO_QUESTION", "Unknown console request: " + question + ".");
+    private static Refusal unknown(String endpoint) {
+        return new Refusal(HttpResponseStatus.NOT_FOUND, "NO_QUESTION", "Unknown console request: " + endpoint + ".");
     }
 
-    private static ConsoleSession entered(ConsoleSession visit) {
-        if (visit == null) {
+    private static ConsoleSession requireSession(ConsoleSession session) {
+        if (session == null) {
             throw Refusal.ended("This page has no session with the server.");
         }
-        return visit;
+        return session;
     }
 
     private static CreateMode mode(String name) {
@@ -297,7 +297,7 @@ public final class Console implements WebPages {
         throw Refusal.bad("\"" + name + "\" is not a create mode that the console supports.");
     }
 
-    /** The page names the file. No header contains the name of the znode. */
+    /** The page's script chooses the file name, so no header contains the name of the znode. */
     private static AdminHttpResponse attachment(byte[] data) {
         Map<String, String> headers = PageFiles.uncached("application/octet-stream");
         headers.put("content-disposition", "attachment");

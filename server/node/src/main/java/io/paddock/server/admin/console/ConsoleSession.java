@@ -36,11 +36,11 @@ import java.util.function.LongSupplier;
 
 /**
  * An open console page, with its client session and its event stream. When either one closes, the other is closed too.
- * Owned by the thread of the port.
+ * Owned by the port's event loop.
  */
 final class ConsoleSession implements TreeClient.Listener {
 
-    /** Children that are told of in one answer. */
+    /** The maximum number of children in one response. */
     private static final int ROWS_MAX = 500;
 
     private final String token;
@@ -49,21 +49,21 @@ final class ConsoleSession implements TreeClient.Listener {
     private final Consumer<ConsoleSession> onEnd;
     private final Credentials credentials;
     private final LongSupplier nanos;
-    private long heardNanos;
+    private long lastActivityNanos;
 
-    /** Those from a certificate or a login. A digest identity has only its user name. */
+    /** The identities from a certificate or a login. A digest identity has only its user name. */
     private List<AuthId> identities;
 
-    /** {@code user:password} of the last digest login, for the requests to other servers; or null. It goes with this object. */
+    /** The {@code user:password} of the last digest login, or null. Used for requests to other servers, and discarded with this object. */
     private byte[] password;
 
-    /** Set by a digest login without a colon. Its text may be a password, and becomes a user name as a whole. */
+    /** Set by a digest login without a colon. The server uses its whole text as the user name, and that text may be a password. */
     private boolean hidesUserNames;
 
-    /** @param onEnd called once, when there is neither session nor page */
+    /** @param onEnd called once, after the page's event stream has closed and the session has been told to close */
     ConsoleSession(
             String token,
-            InProcessConnector door,
+            InProcessConnector connector,
             Credentials credentials,
             Executor port,
             LongSupplier nanos,
@@ -72,16 +72,16 @@ final class ConsoleSession implements TreeClient.Listener {
         this.credentials = credentials;
         this.identities = credentials.identities();
         this.nanos = nanos;
-        this.heardNanos = nanos.getAsLong();
+        this.lastActivityNanos = nanos.getAsLong();
         this.onEnd = onEnd;
-        this.stream = new EventStream(this::onPageGone);
-        this.tree = new TreeClient(door, credentials, port, this);
+        this.stream = new EventStream(this::onPageClosed);
+        this.tree = new TreeClient(connector, credentials, port, this);
     }
 
-    /** These requests count as activity, so that a long export in a hidden tab keeps its session. */
+    /** Returns a sender whose requests count as activity, so that a long export in a hidden tab keeps its session. */
     Requests requests() {
         return request -> {
-            heard(nanos.getAsLong());
+            recordActivity(nanos.getAsLong());
             return tree.ask(request);
         };
     }
@@ -106,20 +106,20 @@ final class ConsoleSession implements TreeClient.Listener {
         return stream;
     }
 
-    /** The page has asked for something. */
-    void heard(long nowNanos) {
-        heardNanos = nowNanos;
+    /** Records that the page has sent a request. */
+    void recordActivity(long nowNanos) {
+        lastActivityNanos = nowNanos;
     }
 
-    long heardNanos() {
-        return heardNanos;
+    long lastActivityNanos() {
+        return lastActivityNanos;
     }
 
     boolean isLoggedIn() {
         return !identities.isEmpty();
     }
 
-    private List<String> who() {
+    private List<String> identityNames() {
         return identities.stream()
                 .map(one -> one.scheme() + ":"
                         + (hidesUserNames && one.scheme().equals("digest") ? "(name hidden)" : one.id()))
@@ -127,12 +127,12 @@ final class ConsoleSession implements TreeClient.Listener {
     }
 
     void end(String reason) {
-        stream.tell("end", Map.of("reason", reason));
+        stream.sendEvent("end", Map.of("reason", reason));
         tree.close();
         stream.end();
     }
 
-    private void onPageGone() {
+    private void onPageClosed() {
         tree.close();
         onEnd.accept(this);
     }
@@ -143,24 +143,24 @@ final class ConsoleSession implements TreeClient.Listener {
         fields.put("token", token);
         fields.put("session", "0x" + Long.toHexString(session.sessionId()));
         fields.put("readOnly", session.readOnly());
-        fields.put("who", who());
-        stream.tell("open", fields);
+        fields.put("who", identityNames());
+        stream.sendEvent("open", fields);
     }
 
     @Override
     public void onEvent(WatcherEvent event) {
-        stream.tell(
+        stream.sendEvent(
                 "change",
                 Map.of("type", event.type().name(), "path", event.path().toString()));
     }
 
     @Override
     public void onEnd(String reason) {
-        stream.tell("end", Map.of("reason", reason));
+        stream.sendEvent("end", Map.of("reason", reason));
         stream.end();
     }
 
-    /** Returns what the tree view shows of these children. */
+    /** Returns the rows that the tree view shows for these children. */
     CompletableFuture<Map<String, Object>> rows(Path parent, List<String> names) {
         if (names.size() > ROWS_MAX) {
             throw Refusal.tooLarge("A request is limited to " + ROWS_MAX + " rows.");
@@ -172,7 +172,7 @@ final class ConsoleSession implements TreeClient.Listener {
                 .thenApply(rows -> Map.of("rows", rows));
     }
 
-    /** Returns all data of a znode, however long. */
+    /** Returns the complete data of a znode, without truncation. */
     CompletableFuture<byte[]> data(Path path) {
         return tree.ask(new GetData(path, false))
                 .thenApply(reply -> Objects.requireNonNullElse(((ServerReply.DataReply) reply).data(), new byte[0]));
@@ -182,7 +182,10 @@ final class ConsoleSession implements TreeClient.Listener {
         return ((ServerReply.StatReply) reply).stat();
     }
 
-    /** A znode with all that it has, or why some of it is not shown. The page is told when it changes. */
+    /**
+     * Returns a znode's stat, data and ACL, or the reason why one of them cannot be read. Sets a watch, so that the page is notified of
+     * changes.
+     */
     CompletableFuture<Map<String, Object>> node(Path path) {
         CompletableFuture<ServerReply> stat = tree.ask(new Exists(path, true));
         CompletableFuture<ServerReply> data = tree.ask(new GetData(path, false));
@@ -215,7 +218,7 @@ final class ConsoleSession implements TreeClient.Listener {
                 .thenApply(reply -> Map.of("count", ((ServerReply.CountReply) reply).count()));
     }
 
-    /** Keeps the subtrees that this session could find by browsing from the root, and counts the others. */
+    /** Returns the subtrees that this session could find by browsing from the root, and counts the others. */
     CompletableFuture<Map<String, Object>> readable(List<SubtreeView> subtrees) {
         List<CompletableFuture<Map<String, Object>>> checked = subtrees.stream()
                 .map(subtree -> listFromRoot(Path.of(subtree.path()))
@@ -228,14 +231,17 @@ final class ConsoleSession implements TreeClient.Listener {
         });
     }
 
-    /** Fails unless the session may read the znode and all its ancestors. A count needs the same permission as a list, and costs nothing. */
+    /**
+     * Fails unless the session may read the znode and all its ancestors. Counting children needs the same permission as listing them, and
+     * is cheaper.
+     */
     private CompletableFuture<ServerReply> listFromRoot(Path path) {
         return path.isRoot()
                 ? tree.ask(new GetAllChildrenNumber(path))
                 : listFromRoot(path.parent()).thenCompose(allowed -> tree.ask(new GetAllChildrenNumber(path)));
     }
 
-    /** Gives the session an identity, as any client does. Returns its identities. */
+    /** Authenticates the session, as any client would. Returns the session's identities. */
     CompletableFuture<List<String>> logIn(String scheme, byte[] credential) {
         hidesUserNames |= scheme.equals("digest") && !new String(credential, StandardCharsets.ISO_8859_1).contains(":");
         return tree.ask(new Auth(0, scheme, credential))
@@ -247,7 +253,7 @@ final class ConsoleSession implements TreeClient.Listener {
                                     .map(identity -> new AuthId(identity.scheme(), identity.user()))
                                     .toList();
                     password = scheme.equals("digest") ? credential : password;
-                    return who();
+                    return identityNames();
                 });
     }
 
@@ -262,7 +268,7 @@ final class ConsoleSession implements TreeClient.Listener {
         return tree.ask(request).thenApply(reply -> Map.of("stat", NodeFields.stat(stat(reply))));
     }
 
-    /** Deletes all of them in this order, or none. */
+    /** Deletes the paths atomically, in the given order. */
     CompletableFuture<Map<String, Object>> delete(List<Path> paths) {
         List<ClientRequest> deletions = new ArrayList<>();
         paths.forEach(path -> deletions.add(new Delete(path, -1)));

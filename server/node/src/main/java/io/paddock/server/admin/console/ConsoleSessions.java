@@ -12,35 +12,38 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The pages that are open, by their tokens. Owned by the thread of the port. */
+/** The open console pages, by token. Owned by the port's event loop. */
 final class ConsoleSessions {
 
     private static final int MAX = 32;
     private static final int TOKEN_BYTES = 16;
     private static final long TICK_SECONDS = 15;
 
-    /** A page that nobody looks at asks nothing, and costs nothing from then on. It comes again when somebody does. */
-    private static final long SILENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+    /**
+     * A page that is not visible sends no requests. Its session is closed after this idle time, and the page reconnects when it is used
+     * again.
+     */
+    private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
-    private final InProcessConnector door;
+    private final InProcessConnector connector;
     private final LongSupplier nanos;
     private final Map<String, ConsoleSession> byToken = new HashMap<>();
     private final SecureRandom random = new SecureRandom();
     private ScheduledFuture<?> ticks;
 
     /** @param nanos the monotonic clock */
-    ConsoleSessions(InProcessConnector door, LongSupplier nanos) {
-        this.door = door;
+    ConsoleSessions(InProcessConnector connector, LongSupplier nanos) {
+        this.connector = connector;
         this.nanos = nanos;
     }
 
-    /** Null if there is none. */
+    /** Returns the session with this token and records its activity, or returns null if there is none. */
     ConsoleSession of(String token) {
-        ConsoleSession visit = token == null ? null : byToken.get(token);
-        if (visit != null) {
-            visit.heard(nanos.getAsLong());
+        ConsoleSession session = token == null ? null : byToken.get(token);
+        if (session != null) {
+            session.recordActivity(nanos.getAsLong());
         }
-        return visit;
+        return session;
     }
 
     ConsoleSession begin(Credentials from, Executor port) {
@@ -53,17 +56,17 @@ final class ConsoleSessions {
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        ConsoleSession visit = new ConsoleSession(token, door, from, port, nanos, this::ended);
-        byToken.put(token, visit);
+        ConsoleSession session = new ConsoleSession(token, connector, from, port, nanos, this::onSessionEnded);
+        byToken.put(token, session);
         if (ticks == null) {
             ticks = ((EventExecutor) port)
                     .scheduleAtFixedRate(this::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
         }
-        return visit;
+        return session;
     }
 
-    private void ended(ConsoleSession visit) {
-        byToken.remove(visit.token());
+    private void onSessionEnded(ConsoleSession session) {
+        byToken.remove(session.token());
         if (byToken.isEmpty() && ticks != null) {
             ticks.cancel(false);
             ticks = null;
@@ -72,11 +75,11 @@ final class ConsoleSessions {
 
     private void tick() {
         long nowNanos = nanos.getAsLong();
-        for (ConsoleSession visit : List.copyOf(byToken.values())) {
-            if (nowNanos - visit.heardNanos() > SILENCE_NANOS_MAX) {
-                visit.end("The session was closed because the page was idle");
+        for (ConsoleSession session : List.copyOf(byToken.values())) {
+            if (nowNanos - session.lastActivityNanos() > IDLE_NANOS_MAX) {
+                session.end("The session was closed because the page was idle");
             } else {
-                visit.stream().keepOpen();
+                session.stream().keepOpen();
             }
         }
     }

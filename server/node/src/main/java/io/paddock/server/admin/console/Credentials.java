@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The credentials that a page's connection has before the user logs in.
  *
  * @param certificate the client certificate; null if the session gets no identity from one
- * @param identities those that the client port would give the certificate
+ * @param identities the identities that the client port would derive from the certificate
  */
 record Credentials(InetSocketAddress address, X509Certificate certificate, List<AuthId> identities) {
 

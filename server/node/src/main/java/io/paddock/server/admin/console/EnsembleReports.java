@@ -36,8 +36,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The views that need all servers: activity, sessions, a session's story, and a znode's history with its clients. A server that gives no response
- * is listed with the reason, and the others are shown. Owned by the thread of the port, which also completes the results.
+ * Builds the views that need data from all servers: activity, sessions, a session's {@link Story}, and a znode's history with its clients.
+ * A server that does not respond is listed with the reason, and the other servers are still shown. Owned by the port's event loop, which
+ * also completes the results.
  */
 record EnsembleReports(
         ServerConfig config,
@@ -47,7 +48,7 @@ record EnsembleReports(
         Permissions permissions,
         Background background) {
 
-    /** Of each server. A filter searches {@link SessionCommands#LIMIT_MAX} sessions. */
+    /** The maximum number of sessions shown per server. A filter searches up to {@link SessionCommands#LIMIT_MAX} sessions. */
     private static final int SESSIONS_MAX = 1_000;
 
     private static final int SERIES_MAX = 20;
@@ -74,10 +75,10 @@ record EnsembleReports(
                 }));
     }
 
-    CompletableFuture<Map<String, Object>> clients(ConsoleSession visit, String filter, Caller caller) {
+    CompletableFuture<Map<String, Object>> clients(ConsoleSession consoleSession, String filter, Caller caller) {
         int limit = filter.isEmpty() ? SESSIONS_MAX : SessionCommands.LIMIT_MAX;
         return authorized(
-                visit,
+                consoleSession,
                 caller,
                 () -> askAll("sessions?limit=" + limit, caller, ClientLoad::parse, () -> sessions.clients(limit))
                         .thenApply(replies -> clients(replies, filter.toLowerCase(Locale.ROOT))));
@@ -110,9 +111,9 @@ record EnsembleReports(
                 .toLowerCase(Locale.ROOT);
     }
 
-    CompletableFuture<Map<String, Object>> story(ConsoleSession visit, long session, Caller caller) {
+    CompletableFuture<Map<String, Object>> story(ConsoleSession consoleSession, long session, Caller caller) {
         return authorized(
-                visit,
+                consoleSession,
                 caller,
                 () -> journals(Set.of(session), caller)
                         .thenApply(replies -> Story.of(
@@ -128,11 +129,11 @@ record EnsembleReports(
                 : ServerReport.of(name, reply.value(), reply.askedMs(), reply.answeredMs());
     }
 
-    /** This server's log has all changes, but only the server of a client knows its address and identity. */
+    /** This server's log has all changes, but only the server that a client was connected to knows the client's address and identity. */
     CompletableFuture<Map<String, Object>> history(
-            ConsoleSession visit, Parameters parameters, boolean asSeries, Caller caller) {
+            ConsoleSession consoleSession, Parameters parameters, boolean asSeries, Caller caller) {
         return authorized(
-                visit,
+                consoleSession,
                 caller,
                 () -> (asSeries
                                 ? series(parameters, new DeleteSeries(SERIES_MAX), new LinkedHashSet<>(), caller)
@@ -142,7 +143,7 @@ record EnsembleReports(
                                 caller.connection().eventLoop()));
     }
 
-    /** Reads all pages. Other searches can run between two of them. */
+    /** Reads all result pages. Other searches can run between two pages. */
     private CompletableFuture<Map<String, Object>> series(
             Parameters parameters, DeleteSeries series, Set<Object> gaps, Caller caller) {
         Map<String, List<String>> query = new LinkedHashMap<>(parameters.map());
@@ -160,7 +161,7 @@ record EnsembleReports(
         });
     }
 
-    /** The search ends when the page closes its connection. */
+    /** The search is cancelled when the browser closes its connection. */
     private CompletableFuture<Map<String, Object>> search(Parameters parameters, Caller caller) {
         CompletableFuture<Map<String, Object>> search = history.search(parameters.map());
         ChannelFutureListener cancel = closed -> search.cancel(false);
@@ -234,7 +235,7 @@ record EnsembleReports(
 
     /** Each request is checked, because the root's ACL may have changed since the login. */
     private <T> CompletableFuture<T> authorized(
-            ConsoleSession visit, Caller caller, Supplier<CompletableFuture<T>> report) {
+            ConsoleSession consoleSession, Caller caller, Supplier<CompletableFuture<T>> report) {
         if (!config.admin().snapshotAllowed()) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,
@@ -242,8 +243,8 @@ record EnsembleReports(
                     "History and the clients' identities are disabled together with the snapshot command"
                             + " (admin.snapshot.enabled=false).");
         }
-        List<AuthId> identities = visit.credentials().withAddress();
-        byte[] password = visit.password();
+        List<AuthId> identities = consoleSession.credentials().withAddress();
+        byte[] password = consoleSession.password();
         Executor port = caller.connection().eventLoop();
         return background.limited(
                 port,

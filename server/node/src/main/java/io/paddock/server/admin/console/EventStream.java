@@ -17,27 +17,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Map;
 
-/**
- * A streaming response of server-sent events, which lasts until either side closes it. Owned by the thread of the port.
- */
+/** A streaming response of server-sent events, which lasts until either side closes it. Owned by the port's event loop. */
 final class EventStream implements AdminHttpResponse {
 
-    private final Runnable onGone;
-    /** What there was to tell before the answer began. */
-    private final ArrayDeque<String> early = new ArrayDeque<>();
+    private final Runnable onClosed;
+    /** Events that were queued before the response began. */
+    private final ArrayDeque<String> queued = new ArrayDeque<>();
 
     private ChannelHandlerContext context;
     private boolean ended;
 
-    /** @param onGone called when nobody listens any more */
-    EventStream(Runnable onGone) {
-        this.onGone = onGone;
+    /** @param onClosed called when the connection has closed */
+    EventStream(Runnable onClosed) {
+        this.onClosed = onClosed;
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The end of the connection tells what matters.
-    public ChannelFuture send(ChannelHandlerContext listener, boolean keepAlive, boolean bodiless) {
-        context = listener;
+    @SuppressWarnings("FutureReturnValueIgnored") // Failures show as a closed connection.
+    public ChannelFuture send(ChannelHandlerContext connection, boolean keepAlive, boolean bodiless) {
+        context = connection;
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         head.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, "text/event-stream")
@@ -45,34 +43,34 @@ final class EventStream implements AdminHttpResponse {
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
                 .set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         context.writeAndFlush(head);
-        early.forEach(this::write);
-        early.clear();
+        queued.forEach(this::write);
+        queued.clear();
         if (ended || bodiless) {
             context.close();
         }
-        return context.channel().closeFuture().addListener(closed -> onGone.run());
+        return context.channel().closeFuture().addListener(closed -> onClosed.run());
     }
 
-    void tell(String event, Map<String, ?> fields) {
+    void sendEvent(String event, Map<String, ?> fields) {
         String text = "event: " + event + "\ndata: " + JsonText.compact(fields) + "\n\n";
         if (context == null) {
-            early.add(text);
+            queued.add(text);
         } else {
             write(text);
         }
     }
 
-    /** Says nothing: what is between us must not think that nobody speaks any more. */
+    /** Sends an empty comment, so that proxies do not close the connection as idle. */
     void keepOpen() {
         if (context != null) {
             write(":\n\n");
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The end of the connection tells what matters.
+    @SuppressWarnings("FutureReturnValueIgnored") // Failures show as a closed connection.
     private void write(String text) {
         if (!context.channel().isWritable()) {
-            context.close(); // A page that does not read gets a new stream when it does.
+            context.close(); // The page has stopped reading. It opens a new stream when it resumes.
             return;
         }
         ByteBuf bytes = Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8));

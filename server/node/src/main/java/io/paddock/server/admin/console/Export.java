@@ -17,20 +17,20 @@ import java.util.function.Supplier;
 
 /**
  * Sends the lines of an export file, and a line {@code {"unreadable":path}} for each znode that the ACL hides. The browser sorts the lines and
- * saves the file, so the server never holds all names of a parent. Owned by the thread of the port.
+ * saves the file, so the server never holds all names of a parent. Owned by the port's event loop.
  */
 final class Export implements LineStream.Source {
 
-    /** Small, because the size of an ACL is unknown until it is read, and can reach {@code jute.maxbuffer}. */
+    /** Batches are small, because the size of an ACL is unknown until it is read, and can reach {@code jute.maxbuffer}. */
     private static final int BATCH_ZNODES = 8;
 
-    /** A piece ends with the line that reaches this length. */
+    /** A chunk ends with the first line that reaches this length. */
     private static final int PIECE_CHARS = 64 << 10;
 
-    /** Limits the work between two writes. Only a write notices that the browser has cancelled. */
+    /** Limits the work between two writes. The server detects that the browser has cancelled only when it writes. */
     private static final int PIECE_BATCHES = 32;
 
-    /** Belongs to the server. As in the shell, an export of the root leaves it out. */
+    /** This subtree belongs to the server. As in the shell, an export of the root omits it. */
     private static final Path RESERVED = Path.of("/zookeeper");
 
     private final Requests tree;

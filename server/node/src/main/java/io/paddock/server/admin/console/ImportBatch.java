@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Imports some znodes by the rules of the shell's {@code import}. Owned by the thread of the port.
+ * Imports a batch of znodes by the rules of the shell's {@code import}. Owned by the port's event loop.
  *
  * <p>The browser checks the whole file, and then sends its znodes in batches of {@link Create} records. A line of JSON can be six times as long as
  * its data, but a record always fits into a request.
@@ -34,7 +34,7 @@ final class ImportBatch {
 
     static final int ZNODES_MAX = 128;
 
-    /** The outcome is created, replaced, same or refused. The reason of the first three is empty or a warning. */
+    /** The outcome is created, replaced, same or refused. For the first three, the reason is empty or a warning. */
     private record Result(String outcome, String reason) {
 
         static Result refused(String reason) {
@@ -46,7 +46,7 @@ final class ImportBatch {
         }
     }
 
-    /** What to do with a znode after the reads. */
+    /** The action for one znode, which runs after the reads. */
     private interface Step extends Supplier<CompletableFuture<Result>> {}
 
     private final Requests tree;
@@ -69,7 +69,10 @@ final class ImportBatch {
                         Map.of("results", results.stream().map(Result::fields).toList()));
     }
 
-    /** Starts the remaining steps in order. It waits for a TTL znode, which may have to be created again before its children. */
+    /**
+     * Starts the remaining steps in order. Waits for each TTL znode, because it may have to be created again without a TTL before its
+     * children.
+     */
     private static CompletableFuture<List<Result>> write(
             List<Create> znodes, List<Step> steps, List<CompletableFuture<Result>> started) {
         for (int i = started.size(); i < steps.size(); i++) {
@@ -116,7 +119,7 @@ final class ImportBatch {
                         : () -> CompletableFuture.failedFuture(failure));
     }
 
-    /** Reads only data of the wanted length, so a batch reads no more data than it brings. */
+    /** Reads the existing data only if its length matches, so a batch reads no more data than it imports. */
     private CompletableFuture<Step> compare(Create wanted, StatReply existing) {
         CompletableFuture<Boolean> sameData =
                 existing.stat().dataLength() == (wanted.data() == null ? 0 : wanted.data().length)
@@ -168,7 +171,7 @@ final class ImportBatch {
         return Requests.all(writes).thenApply(replies -> new Result("replaced", ""));
     }
 
-    /** No client could match such an ACL, so writing it would lock everyone out. */
+    /** True if the ACL has a masked password hash. No client could match such an ACL, so writing it would lock everyone out. */
     private static boolean isMasked(Create znode) {
         return znode.acl().stream()
                 .anyMatch(entry -> "digest".equals(entry.id().scheme())

@@ -5,10 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Opens client connections for users who reach the server through another port than the client port. Implemented by the
- * runtime. Any thread.
- */
+/** Opens client connections for users who reach the server through a port other than the client port. Implemented by the runtime. Thread-safe. */
 @FunctionalInterface
 public interface InProcessConnector {
 
@@ -16,22 +13,22 @@ public interface InProcessConnector {
     interface FrameReceiver {
 
         /**
-         * The server has sent something.
+         * Called for each frame that the server sends.
          *
-         * @param frame of the protocol of clients, without its length
+         * @param frame a frame of the client protocol, without its length prefix
          */
         void onFrame(byte[] frame);
 
-        /** Nothing comes behind that. */
+        /** Called when the connection has closed. No frame follows. */
         void onEnd(String reason);
     }
 
     /**
-     * Begins a connection.
+     * Opens a connection.
      *
-     * @param from where the client is, which its permissions may depend on
-     * @param identities those that the client has besides its address
-     * @return takes the frames that the client sends, without their lengths
+     * @param from the client's address, on which its permissions may depend
+     * @param identities the client's identities in addition to its address
+     * @return a consumer for the frames that the client sends, without their length prefixes
      */
-    Consumer<byte[]> connect(InetSocketAddress from, List<AuthId> identities, FrameReceiver visitor);
+    Consumer<byte[]> connect(InetSocketAddress from, List<AuthId> identities, FrameReceiver receiver);
 }

@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
 /**
  * A response of JSON lines that is produced while it is sent. The last line is {@code {"end":true}} or an error.
  *
- * <p>The next piece is produced only after the socket has taken the previous one. A slow browser therefore costs no memory, and a browser cancels
- * the work by closing the connection. Owned by the thread of the port.
+ * <p>The next chunk is produced only after the previous chunk has been written to the socket. A slow browser therefore costs no memory, and
+ * a browser cancels the work by closing the connection. Owned by the port's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the promise that send returns.
 final class LineStream implements AdminHttpResponse {
 
-    /** Does a bounded amount of work per piece. */
+    /** Produces the chunks, with a bounded amount of work for each. */
     interface Source {
 
         boolean hasNext();

@@ -8,7 +8,10 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks a password before the page's session gets its identity, because a session cannot lose one. Owned by the thread of the port. */
+/**
+ * Checks a password before the page's session is authenticated, because an identity cannot be removed from a session. Owned by the port's
+ * event loop.
+ */
 final class Login {
 
     private static final Logger LOG = LoggerFactory.getLogger(Login.class);
@@ -22,9 +25,10 @@ final class Login {
         this.background = background;
     }
 
-    CompletableFuture<Map<String, Object>> run(ConsoleSession visit, String scheme, byte[] credential, Executor port) {
+    CompletableFuture<Map<String, Object>> run(
+            ConsoleSession session, String scheme, byte[] credential, Executor port) {
         if (!scheme.equals("digest")) {
-            return visit.logIn(scheme, credential).thenApply(who -> Map.of("who", who, "verified", true));
+            return session.logIn(scheme, credential).thenApply(who -> Map.of("who", who, "verified", true));
         }
         return background
                 .limited(port, () -> background.call(() -> permissions.check(credential)))
@@ -32,13 +36,13 @@ final class Login {
                     if (password == Permissions.Password.WRONG) {
                         failures.warn(
                                 LOG,
-                                "A console login from " + visit.credentials().address() + " had a wrong password");
+                                "A console login from " + session.credentials().address() + " had a wrong password");
                         throw new Refusal(
                                 HttpResponseStatus.FORBIDDEN,
                                 "PASSWORD",
                                 "Wrong password: it matches no ACL that names this user.");
                     }
-                    return visit.logIn(scheme, credential)
+                    return session.logIn(scheme, credential)
                             .thenApply(who -> Map.of("who", who, "verified", password == Permissions.Password.CORRECT));
                 });
     }

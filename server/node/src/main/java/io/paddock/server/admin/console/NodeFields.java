@@ -14,18 +14,18 @@ import java.util.Map;
 /** Converts a znode to the JSON fields that the page reads. */
 final class NodeFields {
 
-    /** What is shown of the data at most. */
+    /** The page shows at most this much of a znode's data. */
     private static final int DATA_BYTES_MAX = 1 << 20;
 
-    /** By their bits. */
+    /** The permission letters, in the order of their bits. */
     private static final String PERMISSIONS = "rwcda";
 
-    /** As people are used to see them. */
-    private static final String SHOWN = "cdrwa";
+    /** The permission letters, in the order in which ZooKeeper displays them. */
+    private static final String DISPLAY_ORDER = "cdrwa";
 
     private NodeFields() {}
 
-    /** Numbers that JavaScript would round are texts. */
+    /** Converts a stat. Numbers that JavaScript would round are sent as strings. */
     static Map<String, Object> stat(Stat stat) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("czxid", Zxid.toHex(stat.czxid()));
@@ -52,12 +52,12 @@ final class NodeFields {
         return fields;
     }
 
-    /** The session of an ephemeral; null for any other znode. */
+    /** Returns the session id of an ephemeral znode's owner, or null for any other znode. */
     private static String owner(Stat stat) {
         return stat.ephemeralOwner() == 0 || kind(stat) != null ? null : "0x" + Long.toHexString(stat.ephemeralOwner());
     }
 
-    /** Containers and znodes with a time to live have special numbers in the place of a session. */
+    /** Container and TTL znodes have special values in {@code ephemeralOwner} instead of a session id. */
     private static String kind(Stat stat) {
         if (stat.ephemeralOwner() == Long.MIN_VALUE) {
             return "container";
@@ -89,8 +89,8 @@ final class NodeFields {
 
     private static String permissions(int bits) {
         StringBuilder letters = new StringBuilder();
-        for (int i = 0; i < SHOWN.length(); i++) {
-            char letter = SHOWN.charAt(i);
+        for (int i = 0; i < DISPLAY_ORDER.length(); i++) {
+            char letter = DISPLAY_ORDER.charAt(i);
             if ((bits & 1 << PERMISSIONS.indexOf(letter)) != 0) {
                 letters.append(letter);
             }
@@ -98,7 +98,7 @@ final class NodeFields {
         return letters.toString();
     }
 
-    /** A list as people write it: an entry per line, {@code scheme:id:permissions}. */
+    /** Parses an ACL with one {@code scheme:id:permissions} entry per line. */
     static List<Acl> readAcl(String text) {
         List<Acl> list = new ArrayList<>();
         for (String line : text.lines().map(String::strip).toList()) {
@@ -110,8 +110,8 @@ final class NodeFields {
                 throw Refusal.bad("\"" + line + "\" is not a valid ACL entry: expected scheme:id:permissions, as in"
                         + " world:anyone:r");
             }
-            AuthId who = new AuthId(line.substring(0, first), line.substring(first + 1, last));
-            list.add(new Acl(bits(line.substring(last + 1)), who));
+            AuthId identity = new AuthId(line.substring(0, first), line.substring(first + 1, last));
+            list.add(new Acl(bits(line.substring(last + 1)), identity));
         }
         if (list.isEmpty()) {
             throw Refusal.bad("An ACL needs at least one entry, as in world:anyone:r");

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32;
 
-/** Serves a fixed list of static files from the class path to the browser. Owned by the thread of the port. */
+/** Serves a fixed list of static files from the class path to the browser. Owned by the port's event loop. */
 final class PageFiles {
 
     private static final String SCRIPT = "text/javascript; charset=utf-8";
@@ -46,14 +46,14 @@ final class PageFiles {
             Map.entry("history.js", SCRIPT),
             Map.entry("plot.js", SCRIPT));
 
-    /** Nothing but these files, no frame around them, and no text that becomes a program. */
+    /** The content security policy. It allows only the console's own files, forbids framing, and prevents strings from being run as scripts. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
             + " require-trusted-types-for 'script'; trusted-types 'none'";
 
     private final Map<String, byte[]> loaded = new HashMap<>();
 
-    /** Null if there is no such file. */
+    /** Returns the response for a file, or null if there is no such file. */
     BytesResponse answer(HttpRequest request, String name) {
         String type = TYPES.get(name);
         if (type == null) {
@@ -61,8 +61,9 @@ final class PageFiles {
         }
         byte[] content = loaded.computeIfAbsent(name, PageFiles::load);
         String tag = tag(content);
-        Map<String, String> headers = new LinkedHashMap<>(protection());
-        headers.put("cache-control", "no-cache"); // Asks whether it is still the same, as a new release may be there.
+        Map<String, String> headers = new LinkedHashMap<>(securityHeaders());
+        // The browser must revalidate, because an upgrade may change the file.
+        headers.put("cache-control", "no-cache");
         headers.put("etag", tag);
         if (tag.equals(request.headers().get(HttpHeaderNames.IF_NONE_MATCH))) {
             return new BytesResponse(HttpResponseStatus.NOT_MODIFIED, headers, new byte[0]);
@@ -73,14 +74,14 @@ final class PageFiles {
 
     /** Returns the headers of a response that may contain znode names or data. */
     static Map<String, String> uncached(String contentType) {
-        Map<String, String> headers = new LinkedHashMap<>(protection());
+        Map<String, String> headers = new LinkedHashMap<>(securityHeaders());
         headers.put("content-type", contentType);
         headers.put("cache-control", "no-store");
         return headers;
     }
 
-    /** What browsers are told about every answer. */
-    private static Map<String, String> protection() {
+    /** Returns the security headers of every response. */
+    private static Map<String, String> securityHeaders() {
         return Map.of(
                 "content-security-policy",
                 POLICY,

@@ -24,7 +24,7 @@ record Parameters(Map<String, List<String>> map) {
         }
     }
 
-    /** What the activity is ranked by. */
+    /** Returns the measure by which activity is ranked. */
     String measure() {
         String by = text("by", "requests");
         if (!List.of("requests", "bytes", "time").contains(by)) {
@@ -42,7 +42,7 @@ record Parameters(Map<String, List<String>> map) {
         return path;
     }
 
-    /** As {@code 0x...}: JavaScript would round the number. */
+    /** Returns the session id. It is sent as {@code 0x...}, because JavaScript would round a number. */
     long session() {
         String text = text("id", "");
         try {

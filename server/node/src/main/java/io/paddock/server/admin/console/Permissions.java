@@ -5,21 +5,24 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * What the console must know about a user, and cannot learn as a client. Implemented by the runtime. Any thread may call the methods. They wait for
- * the replica, and throw {@link IllegalStateException} if it is too busy.
+ * Permission checks that the console cannot do as an ordinary client. Implemented by the runtime. Thread-safe. The methods wait for the
+ * replica thread, and throw {@link IllegalStateException} if it is too busy.
  */
 public interface Permissions {
 
-    /** The {@code digest} scheme has no list of users and accepts any password. Only the ACLs and the super user can show that one is wrong. */
+    /**
+     * The result of a password check. The {@code digest} scheme has no list of users and accepts any password, so only the ACLs and the
+     * super user can show that a password is wrong.
+     */
     enum Password {
         CORRECT,
-        /** ACLs or the super user have this user name, and all of them have another password. */
+        /** The user name appears in ACLs or is the super user's, but always with a different password. */
         WRONG,
-        /** Nothing has this user name. */
+        /** The user name appears in no ACL, and is not the super user's. */
         UNVERIFIED
     }
 
-    /** Judges the {@code user:password} of a digest login. */
+    /** Checks the {@code user:password} of a digest login. */
     Password check(byte[] credential);
 
     /**
@@ -29,6 +32,6 @@ public interface Permissions {
      */
     boolean hasAll(List<AuthId> identities, byte[] credential);
 
-    /** Whether the access policy lets the user see the paths of all clients. This method does not wait. */
+    /** Whether the access policy lets the user see the paths of all clients. This method does not block. */
     boolean mayListPaths(InetSocketAddress from, List<AuthId> identities, byte[] credential);
 }

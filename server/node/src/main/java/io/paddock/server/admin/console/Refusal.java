@@ -20,7 +20,7 @@ final class Refusal extends RuntimeException {
         this.code = code;
     }
 
-    /** What the server has answered. */
+    /** Converts an error code from the server's reply. */
     static Refusal of(ErrorCode error) {
         String code = String.valueOf(error);
         if (error == null) {
@@ -70,7 +70,7 @@ final class Refusal extends RuntimeException {
         return new Refusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "TOO_LARGE", sentence);
     }
 
-    /** Unwraps the failure of a future. Any other cause is a bug: it is thrown again, and the port logs it. */
+    /** Returns the refusal that failed a future. Any other cause is a bug: it is rethrown, and the port logs it. */
     static Refusal causeOf(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof Refusal refusal) {

@@ -5,14 +5,14 @@ import io.paddock.common.protocol.ServerReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends requests in the session of a page, so that the page's identities and limits apply to them. Called by the thread of the port. */
+/** Sends requests in the session of a page, so that the page's identities and limits apply to them. Called on the port's event loop. */
 @FunctionalInterface
 interface Requests {
 
-    /** The thread of the port completes the responses, in the order of the requests. A failure is a {@link Refusal}. */
+    /** Sends a request. The port's event loop completes the responses in request order. A failure is a {@link Refusal}. */
     CompletableFuture<ServerReply> ask(ClientRequest request);
 
-    /** Collects the results in order. They may be null. */
+    /** Collects the results in order. A result may be null. */
     static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
                 .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());

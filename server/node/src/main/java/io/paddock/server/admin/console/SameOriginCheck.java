@@ -20,14 +20,14 @@ import io.paddock.server.admin.http.Sender;
  *       name at this server's address, and would count as the same site.
  * </ol>
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 record SameOriginCheck(BrowserGuard browsers) {
 
-    /** Has the token of a visit, or any value before there is one. */
+    /** This header carries the token of a {@link ConsoleSession}, or any value before the page has a token. */
     static final String HEADER = Sender.CONSOLE_HEADER;
 
-    /** Throws a {@link Refusal} if the server was called by a name that may be somebody else's. */
+    /** Throws a {@link Refusal} unless the {@code Host} header is an IP address or a known name of this server. */
     void checkName(HttpRequest request) {
         String reason = browsers.unknownHost(request.headers());
         if (reason != null) {
@@ -35,7 +35,7 @@ record SameOriginCheck(BrowserGuard browsers) {
         }
     }
 
-    /** Throws a {@link Refusal} if the request does not come from our page. */
+    /** Throws a {@link Refusal} if the request does not come from the console page. */
     void checkOrigin(HttpRequest request) {
         HttpHeaders headers = request.headers();
         String origin = headers.get(HttpHeaderNames.ORIGIN);

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Finds the znodes of a subtree whose path or data contains a text, ignoring case. It sends one line per match, and lines with its progress.
- * Owned by the thread of the port.
+ * Owned by the port's event loop.
  *
- * <p>The text is literal. A regular expression could take unbounded time, and this thread also answers health checks.
+ * <p>The text is matched literally. A regular expression could take unbounded time, and this thread also serves health checks.
  */
 final class Search implements LineStream.Source {
 
@@ -90,7 +90,7 @@ final class Search implements LineStream.Source {
     /** Returns the line of a match, or an empty string. */
     private String match(Path znode, byte[] data) {
         String path = znode.toString();
-        // A match must reach into the last name. Otherwise all descendants of a match would match too.
+        // A match must overlap the last path segment. Otherwise all descendants of a match would match too.
         int inPath = inPaths ? foldCase(path).indexOf(text, path.lastIndexOf('/') + 2 - text.length()) : -1;
         List<String> excerpt = data == null ? null : excerpt(new String(data, StandardCharsets.UTF_8));
         if (inPath < 0 && excerpt == null) {

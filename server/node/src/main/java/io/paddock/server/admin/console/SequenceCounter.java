@@ -24,19 +24,19 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Raises the data versions and sequence counters of imported znodes. Where that is refused, a transaction advances a
- * counter by creating and deleting a child once per step.
+ * Raises the data versions and sequence counters of imported znodes. If the server refuses that request, a transaction advances a counter
+ * by creating and deleting a child once per step.
  */
 final class SequenceCounter {
 
     private static final int TRANSACTION_BYTES = 128 << 10;
 
-    /** A create and a delete in a multi, without their paths. */
+    /** The size of a create and a delete in a multi, without their paths. */
     private static final int STEP_BYTES = 80;
 
     private SequenceCounter() {}
 
-    /** Takes as many of the steps as fit into one transaction, and returns the new counter. With 0 steps it only reads. */
+    /** Performs as many of the steps as fit into one transaction, and returns the new counter. With 0 steps it only reads the counter. */
     static CompletableFuture<Map<String, Object>> advance(Requests tree, Path parent, int steps, int requestBytesMax) {
         CompletableFuture<?> advanced = steps > 0
                 ? createAndDelete(tree, parent, steps, requestBytesMax)
@@ -45,7 +45,7 @@ final class SequenceCounter {
                 .thenApply(reply -> Map.of("counter", RaiseVersions.nextSequenceOf(((StatReply) reply).stat())));
     }
 
-    /** Takes {@link RaiseVersions} records, and returns for each why it failed, or an empty text. */
+    /** Applies the {@link RaiseVersions} records in the body. Returns for each record the reason why it failed, or an empty string. */
     static CompletableFuture<Map<String, Object>> raiseAll(Requests tree, byte[] body) {
         List<RaiseVersions> requests = new ArrayList<>();
         WireInput in = new WireInput(body);
@@ -81,7 +81,9 @@ final class SequenceCounter {
         } else if (refusal.is(ErrorCode.UNIMPLEMENTED)) {
             return "The leader runs ZooKeeper or an earlier release.";
         }
-        return refusal.is(ErrorCode.NO_NODE) ? "" : refusal.getMessage(); // The import has reported a missing znode.
+        return refusal.is(ErrorCode.NO_NODE)
+                ? ""
+                : refusal.getMessage(); // The import already reported the missing znode.
     }
 
     private static CompletableFuture<Void> createAndDelete(Requests tree, Path parent, int steps, int requestBytesMax) {

@@ -24,25 +24,22 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * Converts the state of the server, its ensemble and its clients to the JSON fields that the page reads. Owned by the
- * thread of the port.
- */
+/** Converts the state of the server, its ensemble and its clients to the JSON fields that the page reads. Owned by the port's event loop. */
 final class ServerFields {
 
-    /** Pages that ask within this time get the same answer: many of them cost as much as one. */
-    private static final long SAME_NANOS = 900_000_000;
+    /** Results are cached for this long, so many open pages cost no more than one. */
+    private static final long CACHE_NANOS = 900_000_000;
 
     private static final int SESSIONS_MAX = 200;
     private static final int PATHS_MAX = 500;
 
-    private record Kept(long atNanos, Map<String, Object> fields) {}
+    private record CacheEntry(long atNanos, Map<String, Object> fields) {}
 
     private final ServerConfig config;
     private final Metrics metrics;
     private final ServerView server;
     private final OtherMembers others;
-    private final Map<String, Kept> kept = new LinkedHashMap<>();
+    private final Map<String, CacheEntry> cache = new LinkedHashMap<>();
 
     ServerFields(ServerConfig config, Metrics metrics, ServerView server, OtherMembers others) {
         this.config = config;
@@ -51,19 +48,19 @@ final class ServerFields {
         this.others = others;
     }
 
-    private Map<String, Object> shared(String name, Supplier<Map<String, Object>> ask) {
+    private Map<String, Object> cached(String name, Supplier<Map<String, Object>> query) {
         long nowNanos = System.nanoTime();
-        Kept last = kept.get(name);
-        if (last == null || nowNanos - last.atNanos > SAME_NANOS) {
-            last = new Kept(nowNanos, ask.get());
-            kept.put(name, last);
+        CacheEntry last = cache.get(name);
+        if (last == null || nowNanos - last.atNanos > CACHE_NANOS) {
+            last = new CacheEntry(nowNanos, query.get());
+            cache.put(name, last);
         }
         return last.fields;
     }
 
-    /** What this server is and does. Rates are for the page to calculate: from the sums of two answers. */
+    /** Returns this server's state and totals. The page calculates rates from the totals of two responses. */
     Map<String, Object> overview() {
-        return shared("server", () -> {
+        return cached("server", () -> {
             Mode mode = server.mode();
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("time", System.currentTimeMillis());
@@ -135,7 +132,7 @@ final class ServerFields {
         return members;
     }
 
-    /** ZooKeeper and earlier releases report only packets, and a mean since their start from which no current latency follows. */
+    /** ZooKeeper and earlier releases report only packet counts and the mean latency since startup, which does not give the current latency. */
     private static Map<String, Object> totals(MemberStatus status) {
         PeerFacts facts = status.facts();
         if (facts == null || facts.release() == null) {
@@ -146,14 +143,14 @@ final class ServerFields {
                 : Map.of("time", status.atMs(), "requests", facts.requests(), "micros", facts.micros());
     }
 
-    /** Null if this server does not know it: only the leader hears from all, and not all can be asked. */
-    private String role(Peer peer, Mode mode, EnsembleView view, MemberStatus said) {
+    /** Returns null if the role is unknown. Only the leader is connected to all servers, and some servers cannot be queried. */
+    private String role(Peer peer, Mode mode, EnsembleView view, MemberStatus reported) {
         if (peer.sid() == config.serverId()) {
             return mode.text();
         } else if (view != null && peer.sid() == view.leader()) {
             return Mode.LEADER.text();
-        } else if (said != null) {
-            return said.mode();
+        } else if (reported != null) {
+            return reported.mode();
         }
         String otherwise = others.isDown(peer.sid()) ? "down" : null;
         if (view == null) {
@@ -170,7 +167,7 @@ final class ServerFields {
                 .orElse(otherwise);
     }
 
-    private Long behind(Peer peer, EnsembleView view, MemberStatus said) {
+    private Long behind(Peer peer, EnsembleView view, MemberStatus reported) {
         if (view == null) {
             return null;
         } else if (peer.sid() == config.serverId()) {
@@ -181,20 +178,20 @@ final class ServerFields {
                 .map(EnsembleView.Member::behind)
                 .findFirst()
                 .orElse(null);
-        if (seenByLeader != null || said == null) {
+        if (seenByLeader != null || reported == null) {
             return seenByLeader;
         }
         MemberStatus leader = others.known(view.leader());
-        return leader == null || !leader.serves() || Zxid.epoch(leader.zxid()) != Zxid.epoch(said.zxid())
+        return leader == null || !leader.serves() || Zxid.epoch(leader.zxid()) != Zxid.epoch(reported.zxid())
                 ? null
-                : Math.max(0, leader.zxid() - said.zxid());
+                : Math.max(0, leader.zxid() - reported.zxid());
     }
 
     Map<String, Object> activity(String by) {
-        return shared("activity " + by, () -> ActivityFields.of(server.activity(), Map.of("by", List.of(by))));
+        return cached("activity " + by, () -> ActivityFields.of(server.activity(), Map.of("by", List.of(by))));
     }
 
-    /** Sessions whose clients are connected here, the newest first. */
+    /** Returns the sessions that are connected to this server, newest first. */
     Map<String, Object> sessions(String filter) {
         List<ConnectionView> all = server.connections().stream()
                 .filter(connection -> connection.session() != null)
@@ -238,7 +235,7 @@ final class ServerFields {
         return fields;
     }
 
-    /** What one session holds. */
+    /** Returns the ephemeral znodes and watches of one session. */
     Map<String, Object> session(long id) {
         ServerView.SessionResources holdings =
                 server.holdings(List.of(id), PATHS_MAX).get(id);

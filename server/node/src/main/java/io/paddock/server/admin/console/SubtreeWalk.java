@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Visits a subtree in small batches, parents before their children. Owned by the thread of the port.
+ * Visits a subtree in small batches, parents before their children. Owned by the port's event loop.
  *
  * <p>The walk sends ordinary read requests, one batch at a time, so ACLs apply and other clients are served in between. It goes depth first and
  * keeps only a cursor for each unfinished parent, so its memory does not grow with the number of children. It skips znodes that are deleted
@@ -66,7 +66,7 @@ final class SubtreeWalk {
         return !started || !ready.isEmpty() || !pending.isEmpty();
     }
 
-    /** Returns at most so many znodes, possibly none. Fails if the root is missing or unreadable. */
+    /** Returns at most {@code znodesMax} znodes, possibly none. Fails if the root is missing or unreadable. */
     CompletableFuture<List<Znode>> next(int znodesMax) {
         if (!ready.isEmpty()) {
             return CompletableFuture.completedFuture(take(znodesMax));

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Applies the entry requirements of the client port to the console: a page sees znodes and their paths only if the client port
- * would serve it. Owned by the thread of the port.
+ * Applies the client port's authentication requirements to the console: a page sees znodes and their paths only if the client port would
+ * serve it. Owned by the port's event loop.
  *
  * @param requiredSchemes a client must authenticate with one of these; empty if authentication is optional
  */
@@ -19,7 +19,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
 
     private static final List<String> PROXY_HEADERS = List.of("forwarded", "x-forwarded-for", "x-real-ip", "via");
 
-    /** Returns what a new session starts with. Throws a {@link Refusal} if no login in the console could give it access. */
+    /** Returns the initial credentials of a new session. Throws a {@link Refusal} if no login in the console could give the session access. */
     Credentials admit(Sender sender, HttpHeaders headers) {
         // The certificate of a proxy does not identify the users behind it.
         List<AuthId> identities =
@@ -34,35 +34,36 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
     /**
      * Throws a {@link Refusal} if this page may not even log in.
      *
-     * @param visit null if the page has no session
+     * @param session null if the page has no session
      */
-    void checkLogin(Sender sender, ConsoleSession visit) {
-        if (visit != null && !visit.credentials().isPresentedBy(sender)) {
+    void checkLogin(Sender sender, ConsoleSession session) {
+        if (session != null && !session.credentials().isPresentedBy(sender)) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,
                     "CERTIFICATE",
                     "This session was opened with another client certificate. Reload the page.");
         }
-        checkPossible(sender, schemes(visit));
+        checkPossible(sender, schemes(session));
     }
 
     /**
      * Throws a {@link Refusal} if this page has no access now. The server would close a session that sends a request before a
      * required login.
      *
-     * @param visit null if the page has no session
+     * @param session null if the page has no session
      */
-    void check(Sender sender, ConsoleSession visit) {
-        checkLogin(sender, visit);
-        if (!isSatisfiedBy(schemes(visit))) {
+    void check(Sender sender, ConsoleSession session) {
+        checkLogin(sender, session);
+        if (!isSatisfiedBy(schemes(session))) {
             throw new Refusal(HttpResponseStatus.FORBIDDEN, "NO_AUTH", "This server requires authentication. Log in.");
         }
     }
 
-    /** Throws a {@link Refusal} unless the access policy lets this page see the paths of other clients. The visit may be null. */
-    void checkListing(Sender sender, ConsoleSession visit) {
-        Credentials own = visit == null ? new Credentials(sender.address(), null, List.of()) : visit.credentials();
-        if (!permissions.mayListPaths(sender.address(), own.withAddress(), visit == null ? null : visit.password())) {
+    /** Throws a {@link Refusal} unless the access policy lets this page see the paths of other clients. The session may be null. */
+    void checkListing(Sender sender, ConsoleSession session) {
+        Credentials own = session == null ? new Credentials(sender.address(), null, List.of()) : session.credentials();
+        if (!permissions.mayListPaths(
+                sender.address(), own.withAddress(), session == null ? null : session.password())) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,
                     "PRIVILEGED",
@@ -81,8 +82,8 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
         }
     }
 
-    private static Stream<String> schemes(ConsoleSession visit) {
-        return visit == null ? Stream.empty() : visit.identities().stream().map(AuthId::scheme);
+    private static Stream<String> schemes(ConsoleSession session) {
+        return session == null ? Stream.empty() : session.identities().stream().map(AuthId::scheme);
     }
 
     private boolean isSatisfiedBy(Stream<String> schemes) {

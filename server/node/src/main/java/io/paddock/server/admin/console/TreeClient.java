@@ -20,8 +20,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * One client session with this server. Responses arrive in the order of the requests. Owned by the thread of the port,
- * which also completes the results.
+ * One client session with this server. Responses arrive in the order of the requests. Owned by the port's event loop, which also completes
+ * the results.
  */
 final class TreeClient implements Requests {
 
@@ -35,43 +35,45 @@ final class TreeClient implements Requests {
         void onEnd(String reason);
     }
 
-    /** It is short, so that ephemerals and locks do not outlive a server that ends; the server raises it to what it allows. */
+    /**
+     * The session timeout. It is short, so that ephemerals and locks disappear soon after this server stops. The server may raise it to its minimum.
+     */
     private static final int TIMEOUT_MS = 10_000;
 
     private record Call(OpCode op, CompletableFuture<ServerReply> reply) {}
 
     private final ArrayDeque<Call> calls = new ArrayDeque<>();
     private final Listener listener;
-    private final Consumer<byte[]> line;
+    private final Consumer<byte[]> connection;
     private int xid;
     private boolean open;
     private String ended;
 
-    /** Asks for a session. */
-    TreeClient(InProcessConnector door, Credentials from, Executor port, Listener listener) {
+    /** Connects and requests a new session. */
+    TreeClient(InProcessConnector connector, Credentials from, Executor port, Listener listener) {
         this.listener = listener;
-        this.line = door.connect(from.address(), from.identities(), new InProcessConnector.FrameReceiver() {
+        this.connection = connector.connect(from.address(), from.identities(), new InProcessConnector.FrameReceiver() {
             @Override
             public void onFrame(byte[] frame) {
-                tell(() -> take(new WireInput(frame)));
+                runOnPort(() -> handleFrame(new WireInput(frame)));
             }
 
             @Override
             public void onEnd(String reason) {
-                tell(() -> end(reason));
+                runOnPort(() -> end(reason));
             }
 
-            private void tell(Runnable news) {
+            private void runOnPort(Runnable task) {
                 try {
-                    port.execute(news);
+                    port.execute(task);
                 } catch (RejectedExecutionException closed) {
-                    // The port has closed, and all its pages with it.
+                    // The port has closed, so no page is left to notify.
                 }
             }
         });
         WireOutput out = new WireOutput();
         new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[SessionPassword.BYTES], true, true).write(out);
-        line.accept(out.toByteArray());
+        connection.accept(out.toByteArray());
     }
 
     @Override
@@ -84,19 +86,19 @@ final class TreeClient implements Requests {
         request.write(out);
         Call call = new Call(request.op(), new CompletableFuture<>());
         calls.add(call);
-        line.accept(out.toByteArray());
+        connection.accept(out.toByteArray());
         return call.reply;
     }
 
-    /** Ends the session; its ephemerals go. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The listener hears of the end.
+    /** Closes the session, which deletes its ephemeral znodes. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The listener is notified when the session has closed.
     void close() {
         if (ended == null) {
             ask(new CloseSession());
         }
     }
 
-    private void take(WireInput in) {
+    private void handleFrame(WireInput in) {
         if (ended != null) {
             return;
         } else if (!open) {

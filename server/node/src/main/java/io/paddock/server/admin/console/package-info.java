@@ -10,10 +10,10 @@
  * and {@link SubtreePaths} on top of {@link SubtreeWalk}. The server holds one batch at a time. The browser holds and
  * sorts the whole result.
  *
- * <p>{@link EnsembleReports} shows what no client may see: history, and the sessions of all servers. It checks
- * {@link Permissions} itself, and asks the other servers through the package {@code members}.
+ * <p>{@link EnsembleReports} shows data that ordinary clients may not see: history, and the sessions of all servers. It checks
+ * {@link Permissions} itself, and queries the other servers through the package {@code members}.
  *
- * <p><b>Owner:</b> the thread of the port. <b>Uses:</b> {@code admin}, {@code admin.http}, {@code admin.history},
+ * <p><b>Owner:</b> the port's event loop. <b>Uses:</b> {@code admin}, {@code admin.http}, {@code admin.history},
  * {@code admin.sessions}, {@code journal}, {@code config}, {@code export}, the protocol, Netty.
  */
 package io.paddock.server.admin.console;
