@@ -26,7 +26,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One GET request to another AdminServer, on a connection of its own. It uses no proxy and follows no redirect. Owned by the thread of the port. */
+/** One GET request to another AdminServer, on its own connection. It uses no proxy and follows no redirect. Owned by the port's event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the result.
 final class AdminRequest extends SimpleChannelInboundHandler<FullHttpResponse> {
 
@@ -49,15 +49,15 @@ final class AdminRequest extends SimpleChannelInboundHandler<FullHttpResponse> {
     }
 
     /**
-     * Sends the request. The result completes on the thread of the port.
+     * Sends the request. The result completes on the port's event loop.
      *
-     * @param like a connection of the port, whose thread and transport this request uses
+     * @param portChannel a connection of the port; this request uses the same event loop and transport
      * @param tls null for plain HTTP
      */
-    CompletableFuture<Response> send(InetSocketAddress to, Channel like, ChannelHandler tls) {
+    CompletableFuture<Response> send(InetSocketAddress to, Channel portChannel, ChannelHandler tls) {
         ChannelFuture connecting = new Bootstrap()
-                .group(like.eventLoop())
-                .channel(like.getClass())
+                .group(portChannel.eventLoop())
+                .channel(portChannel.getClass())
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
@@ -77,7 +77,8 @@ final class AdminRequest extends SimpleChannelInboundHandler<FullHttpResponse> {
                 result.completeExceptionally(done.cause());
             }
         });
-        Future<?> deadline = like.eventLoop()
+        Future<?> deadline = portChannel
+                .eventLoop()
                 .schedule(() -> fail("no response within " + SECONDS_MAX + " s"), SECONDS_MAX, TimeUnit.SECONDS);
         result.whenComplete((response, failure) -> {
             deadline.cancel(false);

@@ -10,10 +10,10 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * One server in the console's verdict, and what it has responded.
+ * One server in the console's {@link io.paddock.server.admin.verdict.Verdict}, with its response.
  *
- * @param route null if the server cannot be asked; the outcome is then null too
- * @param failure null if the connection has ended normally
+ * @param route null if the server cannot be queried; the outcome is then null too
+ * @param failure null if the connection closed normally
  */
 record AskedServer(
         long id, Route route, ServerStatus report, Outcome outcome, IOException failure, List<String> remarks)

@@ -5,7 +5,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 
-/** The user on whose behalf the console asks other servers. Not a record, so that no {@code toString} shows the password. Immutable. */
+/** The user on whose behalf the console queries other servers. Not a record, so that no {@code toString} shows the password. Immutable. */
 public final class Caller {
 
     private final Channel connection;
@@ -23,10 +23,10 @@ public final class Caller {
     }
 
     /**
-     * Returns why that server gets no password, or null if it gets one.
+     * Returns the reason why the password is not sent to that server, or null if it is sent.
      *
-     * <p>A plain connection to the console may be the end of an SSH tunnel or of a TLS proxy. So even then, the password never leaves this machine
-     * unencrypted.
+     * <p>A plaintext connection to the console may come from an SSH tunnel or a TLS proxy. So even if the user's connection is plaintext,
+     * the password never leaves this machine unencrypted.
      */
     String whyNoPassword(InetAddress server, boolean https) {
         if (password == null) {
@@ -40,7 +40,10 @@ public final class Caller {
                 : "the console sends your password only over HTTPS (admin.forceHttps or admin.portUnification)";
     }
 
-    /** Without the password, the other server judges this server's address and certificate. */
+    /**
+     * Returns the Authorization header. Without the password, the other server authorizes the request by this server's address and
+     * certificate.
+     */
     String authorization(InetAddress server, boolean https) {
         return whyNoPassword(server, https) == null ? "digest " + password : "ip";
     }

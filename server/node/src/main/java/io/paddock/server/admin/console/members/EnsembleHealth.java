@@ -35,13 +35,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * The verdict of {@code paddock status}, from this server's point of view. Owned by the thread of the port. A thread of its own runs the surveys,
- * and only when a page asks.
+ * Computes the verdict of {@code paddock status} from this server's point of view. Owned by the port's event loop. A dedicated thread runs
+ * each {@link Survey}, and only when a page requests the verdict.
  */
 public final class EnsembleHealth {
 
-    /** Pages that ask within this time after a survey share it. */
-    private static final long SAME_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** The result of a survey is cached for this long. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
     private static final int IDLE_SECONDS = 10;
@@ -60,16 +60,16 @@ public final class EnsembleHealth {
             new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("paddock-admin-verdict", true));
 
-    /** Null until a page asks. At most one is in flight. */
+    /** The latest survey, or null before the first request. At most one survey is in flight. */
     private CompletableFuture<Map<String, Object>> latest;
 
     /** When the last survey ended. Written by the survey's thread. */
     private volatile long endedNanos;
 
     /**
-     * @param words this server's own responses, which need neither a connection nor a client certificate
-     * @param clientAddress a client port of this server; it returns null while none is open
-     * @param tls the stores of this server's secure client port; null if it has none
+     * @param words runs four-letter commands on this server, without a connection or a client certificate
+     * @param clientAddress supplies the address of a client port of this server, or null while none is open
+     * @param tls the TLS context of this server's secure client port; null if it has none
      */
     public EnsembleHealth(
             ServerConfig config,
@@ -86,7 +86,7 @@ public final class EnsembleHealth {
 
     /** Returns the fields for the page. The result completes on any thread. */
     public CompletableFuture<Map<String, Object>> verdict() {
-        if (latest == null || (latest.isDone() && System.nanoTime() - endedNanos > SAME_NANOS)) {
+        if (latest == null || (latest.isDone() && System.nanoTime() - endedNanos > CACHE_NANOS)) {
             latest = CompletableFuture.supplyAsync(this::survey, thread);
         }
         return latest;
@@ -121,7 +121,7 @@ public final class EnsembleHealth {
         }
     }
 
-    /** Asks this server, and the members that it knows. The ensemble is null on a standalone server. */
+    /** Queries this server and the members in its configuration. The ensemble is null on a standalone server. */
     private List<AskedServer> askAll(Ensemble own) throws InterruptedException {
         List<Long> ids = new ArrayList<>(List.of(ownId()));
         if (own != null) {
@@ -135,7 +135,10 @@ public final class EnsembleHealth {
                 (id, failure) -> AskedServer.failed(id, id == ownId() ? ownRoute(own) : null, failure));
     }
 
-    /** Only the leader's list counts the quorum. This server's list may differ during a rolling change, or after a missed reconfiguration. */
+    /**
+     * The quorum is defined by the leader's member list. This server's list may differ during a rolling change, or after a missed
+     * reconfiguration.
+     */
     private static Ensemble leadersList(List<AskedServer> servers, Ensemble own) {
         return servers.stream()
                 .filter(server -> server.report().mode() == Mode.LEADER)
@@ -162,7 +165,7 @@ public final class EnsembleHealth {
         return config.ensemble() == null ? SurveyedServer.UNKNOWN_ID : config.serverId();
     }
 
-    /** The address appears only in the advice. */
+    /** Returns the route to this server. It opens no connection; the address is used only in the verdict's advice. */
     private Route ownRoute(Ensemble own) {
         InetSocketAddress bound = clientAddress.get();
         Peer line = own == null ? null : own.peer(ownId());

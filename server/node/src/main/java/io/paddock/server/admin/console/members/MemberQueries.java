@@ -17,10 +17,10 @@ import javax.net.ssl.SSLException;
 
 /**
  * Sends one AdminServer command to all other servers at once. The console checks the user's permissions first, and each server checks the request
- * again. Owned by the thread of the port.
+ * again. Owned by the port's event loop.
  *
- * @param commandUrl this server's, which the others are assumed to share
- * @param tls the stores of this server's AdminServer; null if it has no HTTPS
+ * @param commandUrl this server's command URL; the other servers are assumed to use the same URL
+ * @param tls the key store and trust store of this server's AdminServer; null if it has no HTTPS
  */
 public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls) {
 
@@ -29,7 +29,8 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
      *
      * @param value null if there is a problem
      * @param problem a clause such as {@code it runs ZooKeeper}, or null
-     * @param askedMs the wall clock before the request, and {@code answeredMs} after the response
+     * @param askedMs the wall-clock time before the request
+     * @param answeredMs the wall-clock time after the response
      */
     public record Reply<T>(long id, T value, String problem, long askedMs, long answeredMs) {
 
@@ -37,7 +38,7 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
             return new Reply<>(id, null, problem, 0, 0);
         }
 
-        /** An {@link IllegalArgumentException} of the parser becomes the problem. */
+        /** Parses the value. If the parser throws {@link IllegalArgumentException}, its message becomes the {@code problem}. */
         public <R> Reply<R> parse(Function<T, R> parser) {
             try {
                 return new Reply<>(id, value == null ? null : parser.apply(value), problem, askedMs, answeredMs);
@@ -48,9 +49,9 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
     }
 
     /**
-     * Returns a reply for each other server, within seconds. The result completes on the thread of the port.
+     * Returns a reply for each other server, within seconds. The result completes on the port's event loop.
      *
-     * @param command with its encoded parameters
+     * @param command the command with its URL-encoded parameters
      */
     public CompletableFuture<List<Reply<byte[]>>> askAll(String command, Caller caller) {
         return others.recent()
@@ -125,7 +126,7 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
         } else if (cause instanceof TooLongFrameException) {
             return "the response is too large";
         }
-        // Netty and the JDK throw subclasses, whose messages name system calls.
+        // Netty and the JDK throw subclasses whose messages name system calls, which would not help the user.
         return cause.getClass() == IOException.class ? cause.getMessage() : "the connection was lost";
     }
 }

@@ -5,20 +5,20 @@ import io.paddock.server.admin.status.ServerStatus;
 import java.net.InetSocketAddress;
 
 /**
- * What another server has answered on its client port.
+ * The status that another server has reported on its client port.
  *
- * @param host the host of its server line, resolved
+ * @param host the resolved host of its {@code server.N} line
  * @param mode null if it is not serving
- * @param received packets since its start
+ * @param received the number of packets that it has received since startup
  * @param zooKeeper the version of a ZooKeeper server; null for Paddock, and if it is unknown
  * @param facts null unless it runs Paddock
- * @param atMs wall clock
+ * @param atMs the wall-clock time of the report
  */
 public record MemberStatus(
         InetSocketAddress host, String mode, long zxid, long received, String zooKeeper, PeerFacts facts, long atMs) {
 
     /**
-     * Returns null unless the status is that of a server.
+     * Returns null if the status is not a valid response from a running server.
      *
      * @param peer the response to {@code peer}; null if it was not sent
      */
@@ -38,7 +38,7 @@ public record MemberStatus(
         return mode != null;
     }
 
-    /** Returns the product and its release for people, or null if they are unknown. */
+    /** Returns the product and its release for display, or null if they are unknown. */
     public String release() {
         if (facts != null) {
             return facts.release() == null ? "Paddock, earlier release" : "Paddock " + facts.release();
@@ -46,7 +46,7 @@ public record MemberStatus(
         return zooKeeper == null ? null : "ZooKeeper " + zooKeeper;
     }
 
-    /** Returns why this server's AdminServer is out of reach, or null. */
+    /** Returns why this server's AdminServer is unreachable, or null. */
     String whyNoAdminServer() {
         if (facts == null) {
             return serves() ? "it runs ZooKeeper" : "it is not serving";

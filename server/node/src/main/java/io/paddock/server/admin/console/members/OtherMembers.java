@@ -25,14 +25,14 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * The status of the other servers, from the commands {@code srvr} and {@code peer}, which need no credentials. Owned by the thread of the port. A
- * thread of its own sends the commands, and only while a page is open.
+ * The status of the other servers, from the commands {@code srvr} and {@code peer}, which need no credentials. Owned by the port's event
+ * loop. A dedicated thread sends the commands, and only while a page is open.
  */
 public final class OtherMembers {
 
     private static final int CONNECT_MS_MAX = 500;
-    private static final int ANSWER_MS_MAX = 2_000;
-    private static final int ANSWER_BYTES_MAX = 64 << 10;
+    private static final int RESPONSE_MS_MAX = 2_000;
+    private static final int RESPONSE_BYTES_MAX = 64 << 10;
     private static final int IDLE_SECONDS = 10;
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -41,7 +41,7 @@ public final class OtherMembers {
     private final Map<Long, MemberStatus> latest = new ConcurrentHashMap<>();
     private final Set<Long> down = ConcurrentHashMap.newKeySet();
     private final Supplier<SSLContext> tls;
-    private final Executor asking = new ThreadPoolExecutor(
+    private final Executor queryThread = new ThreadPoolExecutor(
             0,
             1,
             IDLE_SECONDS,
@@ -49,46 +49,46 @@ public final class OtherMembers {
             new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("paddock-admin-members", true));
 
-    /** At most one round is in flight. */
+    /** The latest round of queries. At most one round is in flight. */
     private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
 
-    /** When the last round ended. Written by the asking thread. */
-    private volatile long askedNanos = System.nanoTime() - RECENT_NANOS;
+    /** When the last round ended. Written by the query thread. */
+    private volatile long lastRoundNanos = System.nanoTime() - RECENT_NANOS;
 
-    /** @param tls the stores of this server's secure client port; null if it has none */
+    /** @param tls the TLS context of this server's secure client port; null if it has none */
     public OtherMembers(ServerConfig config, ServerView server, Supplier<SSLContext> tls) {
         this.tls = tls;
         this.config = config;
         this.server = server;
     }
 
-    /** Asks all other servers again, in the background. */
+    /** Queries all other servers again, in the background. */
     public void refresh() {
         if (round.isDone()) {
-            round = CompletableFuture.runAsync(this::askAll, asking);
+            round = CompletableFuture.runAsync(this::askAll, queryThread);
         }
     }
 
     /** Completes, on any thread, when the statuses are at most a few seconds old. */
     CompletableFuture<Void> recent() {
-        if (System.nanoTime() - askedNanos < RECENT_NANOS) {
+        if (System.nanoTime() - lastRoundNanos < RECENT_NANOS) {
             return CompletableFuture.completedFuture(null);
         }
         refresh();
         return round;
     }
 
-    /** Null if it has not answered. */
+    /** Returns the last status of that server, or null if it has not responded. */
     public MemberStatus known(long sid) {
         return latest.get(sid);
     }
 
-    /** Whether the last attempt found a configured client port of that server closed, or the server not serving. */
+    /** Whether, at the last attempt, a configured client port of that server was closed or the server was not serving. */
     public boolean isDown(long sid) {
         return down.contains(sid);
     }
 
-    /** Empty on a standalone server. Any thread. */
+    /** Returns the other members; empty on a standalone server. Any thread may call this method. */
     List<Peer> peers() {
         Ensemble ensemble = server.member().members();
         return ensemble == null
@@ -100,7 +100,7 @@ public final class OtherMembers {
 
     private void askAll() {
         peers().forEach(this::ask);
-        askedNanos = System.nanoTime();
+        lastRoundNanos = System.nanoTime();
     }
 
     private void ask(Peer peer) {
@@ -110,7 +110,7 @@ public final class OtherMembers {
             try (Socket socket = new Socket()) {
                 isDown |= port.configured();
                 socket.connect(port.address(), CONNECT_MS_MAX);
-                isDown = false; // It runs, even if it does not accept this server's certificate.
+                isDown = false; // The server is up, even if it rejects this server's certificate.
                 status = statusOf(peer, port, send("srvr", socket, port));
             } catch (IOException noAnswer) {
                 continue;
@@ -158,13 +158,13 @@ public final class OtherMembers {
         if (port.tls() && (tls == null || tls.get() == null)) {
             return "";
         }
-        connected.setSoTimeout(ANSWER_MS_MAX);
+        connected.setSoTimeout(RESPONSE_MS_MAX);
         InetSocketAddress address = port.address();
         try (Socket socket = port.tls()
                 ? tls.get().getSocketFactory().createSocket(connected, address.getHostString(), address.getPort(), true)
                 : connected) {
             socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.US_ASCII);
+            return new String(socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX), StandardCharsets.US_ASCII);
         }
     }
 }

@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the client ports on which another server can be asked for its status. Host names are resolved, so it may block.
+ * Finds the client ports on which another server's status can be queried. It resolves host names, so it may block.
  *
  * @param listen the client ports of this server
  */
 record StatusPorts(ListenConfig listen) {
 
-    /** @param configured true if the server's line names this port; false if it is a guess */
+    /** @param configured true if the {@code server.N} line names this port; false if the port is a guess */
     record Port(InetSocketAddress address, boolean tls, boolean configured) {}
 
-    /** Plain ports come first. */
+    /** Returns the ports to try, with plaintext ports first. */
     List<Port> of(Peer peer, Ensemble ensemble) throws SocketException {
         String name = peer.addresses().get(0).host();
         InetAddress host = new InetSocketAddress(name, 0).getAddress();
@@ -30,7 +30,8 @@ record StatusPorts(ListenConfig listen) {
         }
         addConfigured(ports, host, peer.client(), false);
         addConfigured(ports, host, peer.secureClient(), true);
-        // Servers usually have the same ports. Servers on one host cannot, and a guess would reach the wrong one.
+        // Servers usually use the same ports. Servers that share a host cannot, so a guess would reach the wrong
+        // server.
         if (ensemble.peers().stream().noneMatch(other -> other.sid() != peer.sid() && isOn(other, name))) {
             if (peer.client() == null) {
                 addGuess(ports, host, listen.clientAddress(), false);
@@ -48,7 +49,7 @@ record StatusPorts(ListenConfig listen) {
 
     private static void addConfigured(List<Port> ports, InetAddress host, Peer.ClientAddress line, boolean tls) {
         InetAddress bound = line == null ? null : new InetSocketAddress(line.host(), 0).getAddress();
-        // A loopback port of another machine is out of reach.
+        // A loopback port of another machine is unreachable.
         if (bound != null && (!bound.isLoopbackAddress() || host.isLoopbackAddress())) {
             ports.add(
                     new Port(new InetSocketAddress(bound.isAnyLocalAddress() ? host : bound, line.port()), tls, true));

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** The four-letter commands behind the console's verdict. Thread-safe. */
+/** Sends the four-letter commands that the console's verdict is based on. Thread-safe. */
 final class StatusQueries implements Survey.Queries<AskedServer> {
 
-    /** As long as {@code paddock status} waits for a first response. */
+    /** The same time that {@code paddock status} waits for a first response. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     @Override
@@ -21,7 +21,10 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
         return TIMEOUT;
     }
 
-    /** Returns the first response on these routes. Without one, it prefers a failure which shows that the port is open. */
+    /**
+     * Returns the first response on these routes. If no route responds, a failure that shows an open port is preferred to a refused
+     * connection.
+     */
     AskedServer ask(long id, List<AskedServer.Route> routes) {
         AskedServer best = AskedServer.unasked(id, List.of());
         for (AskedServer.Route route : routes) {
@@ -35,7 +38,10 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
         return best;
     }
 
-    /** An earlier release may close the connection. Any other failure counts, because the missing response could hide a problem. */
+    /**
+     * Sends {@code peer}. An earlier release may just close the connection. Any other failure is reported, because the missing response
+     * could hide a problem.
+     */
     private static AskedServer askPeer(AskedServer server) {
         try {
             AskedServer complete =
