@@ -23,7 +23,7 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers {@code /livez}, {@code /readyz} and {@code /metrics} without blocking the caller. Any thread. */
+/** Serves {@code /livez}, {@code /readyz} and {@code /metrics} without blocking the caller. Thread-safe. */
 public final class HealthEndpoints implements WebPages {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthEndpoints.class);
@@ -33,7 +33,10 @@ public final class HealthEndpoints implements WebPages {
     private static final String METRICS = "/metrics";
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    /** A waiting scrape outlives its connection, so the ports' limits do not bound it. This is half of the AdminServer's connections. */
+    /**
+     * A waiting scrape can outlive its connection, so the ports' limits do not bound the scrapes. This is half of the AdminServer's
+     * connection limit.
+     */
     private static final int SCRAPES_MAX = 32;
 
     private final HealthSource source;
@@ -42,7 +45,8 @@ public final class HealthEndpoints implements WebPages {
             Executors.newSingleThreadExecutor(new DefaultThreadFactory("paddock-metrics-scrape", true));
 
     /**
-     * The collection that has not begun yet, or null. Scrapes share it, so a scrape waits for at most two collections and still gets
+     * The metrics collection that is queued but has not started, or null. Scrapes share it, so a scrape waits for at most two collections
+     * and still gets
      * figures that are newer than its request. Guarded by this.
      */
     private CompletableFuture<List<Family>> next;
@@ -96,7 +100,7 @@ public final class HealthEndpoints implements WebPages {
         if (next == null) {
             next = CompletableFuture.supplyAsync(this::collect, collector);
         }
-        // Nobody reads the response of a closed connection, so it is not worth rendering.
+        // Skip rendering the response if the connection has closed.
         return next.handle((families, failure) -> failure == null && channel.isOpen()
                 ? response(HttpResponseStatus.OK, PrometheusText.CONTENT_TYPE, PrometheusText.of(families, names))
                 : unavailable("Cannot collect the metrics; see the server log."));

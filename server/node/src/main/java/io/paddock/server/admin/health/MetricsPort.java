@@ -56,7 +56,7 @@ public final class MetricsPort {
     private final MultiThreadIoEventLoopGroup group = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("paddock-metrics", true), NioIoHandler.newFactory());
 
-    /** Oldest first. */
+    /** The open connections, oldest first. */
     private final Set<Channel> connections = new LinkedHashSet<>();
 
     /** {@code https} is null for a plaintext port. */
@@ -132,7 +132,10 @@ public final class MetricsPort {
         return CompletableFuture.completedFuture(HealthEndpoints.text(status, reason));
     }
 
-    /** Answers the head of the first request, and drops all other input. An aggregator would send responses of its own to {@code Expect} headers. */
+    /**
+     * Responds to the headers of the first request, and drops all other input. An aggregator would send its own responses to {@code Expect}
+     * headers.
+     */
     private final class Handler extends SimpleChannelInboundHandler<HttpObject> {
 
         private boolean requested;
