@@ -11,19 +11,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds mass deletes: it sums up the deletes that a session made without a long pause. A recursive delete is many transactions, and a restore
- * needs the first one. Used by one thread at a time.
+ * Finds mass deletes by grouping the deletes that a session made without a long pause into a series. A recursive delete consists of many
+ * transactions, and a restore needs the first one. Used by one thread at a time.
  */
 public final class DeleteSeries {
 
-    /** The parameters of the search whose pages this class takes. */
+    /** The parameters of the search whose results are passed to this class. */
     public static final Map<String, String> PARAMETERS = Map.of(
             "recursive", "true", "op", "delete", "routine", "false", "limit", Integer.toString(HistoryQuery.LIMIT_MAX));
 
     private static final long PAUSE_MS_MAX = 60_000;
     private static final int RECENT_CHARS_MAX = 256 << 10;
 
-    /** Clients choose the number of sessions and the length of paths. Beyond this estimate, the idlest series ends early. */
+    /**
+     * Limits the estimated memory, because clients control the number of sessions and the path lengths. Above it, the idlest series is
+     * closed early.
+     */
     private static final int OPEN_BYTES_MAX = 16 << 20;
 
     private static final class Series {
@@ -38,10 +41,13 @@ public final class DeleteSeries {
         }
     }
 
-    /** By session. The series that was extended longest ago comes first. */
+    /** The open series by session, least recently extended first. */
     private final Map<Object, Series> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** The consumer of a queue deletes more than most mistakes do, but never a znode together with its children. */
+    /**
+     * Recursive series rank highest. A queue consumer deletes more znodes than most mistakes do, but never a znode together with its
+     * children.
+     */
     private final TreeSet<Series> ranked = new TreeSet<>(Comparator.comparing((Series series) -> series.recursive)
             .thenComparingLong(series -> series.deletes)
             .thenComparingLong(series -> Long.decode((String) series.first.get("zxid"))));
@@ -58,7 +64,7 @@ public final class DeleteSeries {
         this.limit = limit;
     }
 
-    /** Takes the deletes newest first. */
+    /** Adds a delete. The caller must pass the deletes newest first. */
     public void add(Map<String, Object> delete) {
         closeAfter(timeOf(delete) + PAUSE_MS_MAX);
         String session = String.valueOf(delete.get("session"));

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 
-/** The text of an export in pieces, which are dropped as they are sent. Filled by the searching thread, and then owned by its receiver. */
+/** The text of an export, in chunks that are dropped as they are sent. Filled by the search thread, and then owned by its receiver. */
 final class ExportText implements Iterator<String> {
 
     private static final int PIECE_CHARS = 64 << 10;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Adds what session journals know to the {@linkplain HistoryFields fields} of a page. The log has only the id of a session, and the client may have
- * been connected to any server. So the program that shows the page collects the journals.
+ * Adds client details from the session journals to the {@linkplain HistoryFields fields} of a result page. The log has only the id of a
+ * session, and the client may have been connected to any server. So the program that shows the page collects the journals.
  */
 public final class HistoryClients {
 
@@ -47,7 +47,7 @@ public final class HistoryClients {
         }
     }
 
-    @SuppressWarnings("unchecked") // HistoryFields has made the page, or a JSON parser has read it.
+    @SuppressWarnings("unchecked") // HistoryFields has built the page, or a JSON parser has read it.
     public static List<Map<String, Object>> changesOf(Map<String, Object> page) {
         return (List<Map<String, Object>>) page.get("changes");
     }

@@ -20,13 +20,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
-/** Turns a page of changes into the fields of a JSON response. Of binary data it includes only the parts that changed. */
+/** Converts a page of changes to the fields of a JSON response. For binary data, it includes only the parts that changed. */
 public final class HistoryFields {
 
-    /** The cause of a change, until a session journal tells a close from an expiry. */
+    /** The cause of a change until a session journal shows whether the session was closed or expired. */
     static final String SESSION_ENDED = "session_ended";
 
-    /** Each line of a diff is an object, so values with more lines get only excerpts. */
+    /** Values with more lines get only excerpts, because each line of a diff is a separate object on the heap. */
     private static final int DIFF_LINES_MAX = 20_000;
 
     /** A page ends early once its diffs take this much heap. */
@@ -137,7 +137,7 @@ public final class HistoryFields {
                 : TextDiff.excerpts(from, to, false);
     }
 
-    /** Returns the bytes, decompressed if they are gzip, or null if they are too many. */
+    /** Returns the bytes, decompressed if they are gzip, or null if the decompressed data is too large. */
     private byte[] content(ZnodeChange.Value value) {
         byte[] bytes = value.bytes();
         if (bytes == null || bytes.length < 2 || bytes[0] != 0x1f || bytes[1] != (byte) 0x8b) {
@@ -212,7 +212,7 @@ public final class HistoryFields {
         }
     }
 
-    /** In the form that the shell's {@code setAcl} takes. */
+    /** Formats an ACL entry in the syntax of the shell's {@code setAcl}. */
     private static String entry(Acl entry) {
         int perms = entry.perms();
         return PasswordHashes.mask(entry.id()) + ":"

@@ -83,7 +83,7 @@ public final class HistoryParameters {
         }
     }
 
-    /** Without a zone, every number counts ms since 1970. */
+    /** Parses a time. Without the parameter {@code zone}, a plain number always means ms since 1970. */
     private static long time(Map<String, List<String>> parameters, String name, long absent) {
         String text = read(parameters, name, null, String::strip, "a time");
         if (text == null || (text.matches("[-+]?[0-9]+") && !parameters.containsKey("zone"))) {
@@ -100,7 +100,7 @@ public final class HistoryParameters {
         return text.equals("true");
     }
 
-    /** The ids of servers above 127 set the highest bit. */
+    /** Parses hex as unsigned, because the session ids of servers with an id above 127 have the highest bit set. */
     private static long id(String text) {
         return text.startsWith("0x") ? Long.parseUnsignedLong(text.substring(2), 16) : Long.parseLong(text);
     }

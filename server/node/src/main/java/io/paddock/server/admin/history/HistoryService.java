@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Searches the files of a running server, one search at a time, on a thread of its own. The caller must check the authorization first.
+ * Searches the files of a running server, one search at a time, on a dedicated thread. The caller must check the authorization first.
  *
- * <p>Any thread may call it, and no method blocks. A result completes on any thread, and fails with {@link Refused}. Cancelling a result ends its
- * search.
+ * <p>Thread-safe, and no method blocks. A result can complete on any thread, and its failure is a {@link Refused}. Cancelling a result
+ * stops its search.
  */
 public final class HistoryService {
 
-    /** A request that has no result. The message is for the user. */
+    /** The request was refused or has failed. The message is for the user. */
     public static final class Refused extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -81,7 +81,7 @@ public final class HistoryService {
     private final long memoryBytes;
     private final ThreadPoolExecutor thread;
 
-    /** An export stays in the heap until its receiver has read it, so there is one at a time. */
+    /** An export stays in the heap until its receiver has read it, so only one export is allowed at a time. */
     private final Semaphore exports = new Semaphore(1);
 
     /** {@code logThread} runs a task when all transactions that it has received are in the log. */
@@ -136,7 +136,7 @@ public final class HistoryService {
         return result;
     }
 
-    /** Ends the running search, and drops those that wait. */
+    /** Stops the running search, and drops the queued searches. */
     public void close() {
         thread.shutdownNow();
     }
@@ -162,7 +162,7 @@ public final class HistoryService {
             result.completeExceptionally(e);
         } catch (PastSubtree.Unavailable e) {
             result.completeExceptionally(new Refused(Refused.CONFLICT, e.getMessage()));
-        } catch (IOException | RuntimeException e) { // The thread's outermost frame: the caller must get a result.
+        } catch (IOException | RuntimeException e) { // Catch all, because the caller must get a result.
             if (!thread.isShutdown()) {
                 LOG.warn("A history search failed", e);
             }
@@ -183,7 +183,10 @@ public final class HistoryService {
         return zxid;
     }
 
-    /** The other voters can commit a write before this server has logged it. A stalled disk must not hide the older history. */
+    /**
+     * Waits for the log, because the other voters can commit a write before this server has logged it. The wait is limited, so that the
+     * older history can still be searched while the disk is stalled.
+     */
     private void awaitLog() {
         CountDownLatch logged = new CountDownLatch(1);
         logThread.execute(logged::countDown);

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 /** Replaces the password hash of a digest id with {@code x}, as {@code getAcl} does for a client without admin permission. */
 final class PasswordHashes {
 
-    /** Base64 after a colon, unless its label says that it is something else. JSON writers may escape a slash or an equals sign. */
+    /** Matches Base64 after a colon, unless a label such as {@code md5:} precedes it. JSON writers may escape a slash or an equals sign. */
     private static final Pattern CANDIDATE =
             Pattern.compile(":(?<!(?<![\\w:-])(?i:sha-?\\d{1,3}|md5|base64|checksum|etag|uuid):)"
                     + "((?:[A-Za-z0-9+/]|\\\\/){22,86}+(?:=|\\\\u003[dD]){0,2}+)(?=([A-Za-z0-9+])?)");
 
-    /** MD5, SHA-1, and SHA-2 and SHA-3 with 224, 256, 384 and 512 bits, with the padding and the zero bits that Base64 gives them. */
+    /** Matches the Base64 form, with its padding and zero bits, of MD5, SHA-1, and SHA-2 and SHA-3 with 224, 256, 384 or 512 bits. */
     private static final Pattern HASH =
             Pattern.compile("([^=]{21}|[^=]{37}|[^=]{85})[AQgw]==|([^=]{26}|[^=]{42})[AEIMQUYcgkosw048]=|[^=]{64}");
 
@@ -37,12 +37,12 @@ final class PasswordHashes {
         if (colon < 0) {
             return "digest:x"; // The id is invalid. It may be a bare hash or a password.
         }
-        // A credential without a colon may be a password, and becomes the user name as a whole.
+        // A credential without a colon may be a password, and the server uses all of it as the user name.
         String user = id.substring(0, colon);
         return "digest:" + (isHashOf(user, id.substring(colon + 1)) ? "(name hidden)" : user) + ":x";
     }
 
-    /** A log does not record which algorithm its server used. */
+    /** Tries every algorithm, because a log does not record which one its server used. */
     private static boolean isHashOf(String text, String hash) {
         for (String algorithm : ALGORITHMS) {
             try {
@@ -51,13 +51,13 @@ final class PasswordHashes {
                     return true;
                 }
             } catch (NoSuchAlgorithmException removed) {
-                // Its provider is gone. Another algorithm may still match.
+                // The algorithm's security provider was removed. Another algorithm may still match.
             }
         }
         return false;
     }
 
-    /** Masks whatever looks like the hash of a digest id. Applications keep such ids in znodes. */
+    /** Masks everything that looks like the hash of a digest id. Applications store such ids in znodes. */
     static String mask(String text) {
         return CANDIDATE
                 .matcher(text)
@@ -67,7 +67,8 @@ final class PasswordHashes {
     private static boolean isHash(MatchResult candidate) {
         String hash =
                 candidate.group(1).replace("\\/", "/").replace("\\u003d", "=").replace("\\u003D", "=");
-        // A URL, a path or a hex number can have the same form. A hash has 40 % capitals, and as many small letters.
+        // A URL, a path or a hex number can have the same form. A hash has about 40 % upper-case and 40 % lower-case
+        // letters.
         boolean doubtful = !hash.endsWith("=") || hash.startsWith("//") || candidate.group(2) != null;
         int rarerCase = Math.min(
                 hash.replaceAll("[^A-Z]", "").length(),

@@ -6,13 +6,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Pauses a search after each chunk of a file, for as long as the chunk took. The search then uses at most half of a
- * core and half of the disk's time, and slows down when clients need either. Owned by the searching thread.
+ * Pauses a search after each chunk of a file, for as long as the chunk took to process. The search then uses at most half of a core and
+ * half of the disk's time, and slows down when clients need either. Owned by the search thread.
  */
 final class SearchThrottle implements LongConsumer {
 
-    /** After a pause of the process, the search need not rest for as long again. */
-    private static final long REST_NANOS_MAX = 100_000_000;
+    /** Caps the sleep, so that a pause of the process is not followed by an equally long sleep. */
+    private static final long SLEEP_NANOS_MAX = 100_000_000;
 
     private final Future<?> result;
     private long resumedNanos = System.nanoTime();
@@ -27,7 +27,7 @@ final class SearchThrottle implements LongConsumer {
         if (result.isDone()) {
             throw new CancellationException();
         }
-        LockSupport.parkNanos(Math.min(REST_NANOS_MAX, System.nanoTime() - resumedNanos));
+        LockSupport.parkNanos(Math.min(SLEEP_NANOS_MAX, System.nanoTime() - resumedNanos));
         resumedNanos = System.nanoTime();
     }
 }

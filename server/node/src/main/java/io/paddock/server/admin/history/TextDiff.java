@@ -8,8 +8,9 @@ import java.util.List;
 /**
  * Compares two texts line by line, and writes the hunks of a unified diff. Long lines and binary values are compared character by character.
  *
- * <p>Clients choose the texts and a server does the work, so the work is limited: this is Myers's algorithm with at most {@link #EDITS_MAX} edits,
- * and steps in proportion to the length. Beyond that, the diff replaces everything between the common first and last lines.
+ * <p>Clients control the texts and a server does the work, so the work is limited. This is Myers's algorithm with at most
+ * {@link #EDITS_MAX} edits, and a number of steps proportional to the length. Beyond these limits, the diff replaces everything between the
+ * common first and last lines.
  */
 public final class TextDiff {
 
@@ -49,7 +50,7 @@ public final class TextDiff {
         return diff;
     }
 
-    /** Returns the diff with excerpts in the place of long lines that have changed. */
+    /** Returns the diff with excerpts in place of the long lines that have changed. */
     public static List<String> focus(List<String> diff) {
         List<String> focused = new ArrayList<>();
         for (int at = 0; at < diff.size(); ) {
@@ -89,7 +90,7 @@ public final class TextDiff {
         for (int c : text.substring(start, stop).codePoints().toArray()) {
             if (c < ' ' || (binary && (c > '~' || c == '\\'))) {
                 shown.append("\\x").append(HexFormat.of().toHexDigits((byte) c));
-            } else if (Character.getType(c) != Character.SURROGATE) { // The cut may have split a pair.
+            } else if (Character.getType(c) != Character.SURROGATE) { // The excerpt may split a surrogate pair.
                 shown.appendCodePoint(c);
             }
         }
@@ -120,7 +121,7 @@ public final class TextDiff {
 
     /** Returns one character for each line of the diff: a space, a minus or a plus. */
     private static String edits(int fromSize, int toSize, Equality equal) {
-        // With d edits, of which i are deletions, one gets as far as line reached[d][i] of the first text.
+        // reached[d][i] is the furthest line of the first text that d edits reach, of which i are deletions.
         List<int[]> reached = new ArrayList<>();
         long stepsLeft = 30_000 + 32L * fromSize;
         for (int d = 0; d <= EDITS_MAX && fromSize > 0 && toSize > 0 && stepsLeft > 0; d++) {
