@@ -16,9 +16,9 @@ public final class ActivityFields {
     private ActivityFields() {}
 
     /**
-     * The fields of the answer.
+     * Returns the response fields.
      *
-     * @param parameters {@code by}: what the busiest are chosen by
+     * @param parameters the query parameters; {@code by} names the measure by which clients and paths are ranked
      */
     public static Map<String, Object> of(ActivityView view, Map<String, List<String>> parameters) {
         String by = parameters.getOrDefault("by", List.of("requests")).get(0);

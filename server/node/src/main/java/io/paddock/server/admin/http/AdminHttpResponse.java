@@ -8,17 +8,17 @@ import java.util.Iterator;
 public interface AdminHttpResponse {
 
     /**
-     * Sends it, on the thread of the port.
+     * Sends the response. Called on the port's event loop.
      *
-     * @param keepAlive false: the connection ends behind it
-     * @param bodiless the request was a HEAD: the length is told, the body stays here
+     * @param keepAlive false to close the connection after the response
+     * @param bodiless true for a HEAD request: the headers include the length, but the body is not sent
      */
     ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless);
 
-    /** The status and at least one piece of text. {@code onEnd} must run once, when the text is sent or dropped. */
+    /** The status and at least one chunk of text. {@code onEnd} must run once, when the text is sent or dropped. */
     record Text(int status, String first, Iterator<String> rest, Runnable onEnd) {}
 
-    /** Returns the response of a command for the client port, instead of {@link #send}. */
+    /** Returns the response as text. The client port uses this method instead of {@link #send}. */
     default Text text() {
         throw new UnsupportedOperationException("only HTTP can send this response");
     }

@@ -49,10 +49,10 @@ public final class AdminPort {
 
     private static final int CLOSE_MS_MAX = 2_000;
 
-    /** Reports that may wait; beyond, the server says that it is too busy. They must leave connections for health checks. */
+    /** The maximum number of queued reports; further ones are refused as too busy. Reports must leave connections free for health checks. */
     private static final int REPORTS_MAX = OpenConnections.MAX / 2;
 
-    /** Maintenance commands that may wait for an earlier one; beyond, the server says that it is too busy. */
+    /** The maximum number of queued maintenance commands; further ones are refused as too busy. */
     static final int MAINTENANCE_COMMANDS_MAX = 4;
 
     private final AdminConfig config;
@@ -68,8 +68,8 @@ public final class AdminPort {
     private final MultiThreadIoEventLoopGroup group;
 
     /**
-     * @param https null for HTTP alone
-     * @param metrics for what is counted here
+     * @param https null for plain HTTP only
+     * @param metrics receives this port's counters
      */
     public AdminPort(
             ServerConfig server,
@@ -111,9 +111,9 @@ public final class AdminPort {
     }
 
     /**
-     * Begins to listen and returns at once; the log says how it went.
+     * Starts to listen and returns at once. The outcome is logged.
      *
-     * @return the address, with the port that was chosen for port 0; fails if it cannot listen there
+     * @return the bound address, which has the chosen port if port 0 was requested; fails if the address cannot be bound
      */
     public CompletableFuture<InetSocketAddress> open() {
         CompletableFuture<InetSocketAddress> listening = new CompletableFuture<>();
@@ -121,7 +121,7 @@ public final class AdminPort {
         return listening;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // A group that ends has nobody to tell.
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for the group's shutdown.
     private void bind(CompletableFuture<InetSocketAddress> listening) {
         ChannelFuture binding = new ServerBootstrap()
                 .group(group)
@@ -139,10 +139,10 @@ public final class AdminPort {
             if (done.isSuccess()) {
                 InetSocketAddress address =
                         (InetSocketAddress) binding.channel().localAddress();
-                tellStarted(address.getPort());
+                logStarted(address.getPort());
                 listening.complete(address);
             } else {
-                tellFailed(done.cause());
+                logBindFailure(done.cause());
                 listening.completeExceptionally(done.cause());
                 group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
             }
@@ -167,8 +167,8 @@ public final class AdminPort {
                 new Exchange(routes));
     }
 
-    /** Programs that start a server wait for the first line, in these words. */
-    private void tellStarted(int port) {
+    /** Programs that start a server wait for the first of these log lines, so its wording must not change. */
+    private void logStarted(int port) {
         String url = config.commandUrl().isEmpty() ? "/" : config.commandUrl();
         LOG.info("Started AdminServer on address {}, port {} and command URL {}", config.httpHost(), port, url);
         if (routes.hasConsole()) {
@@ -186,7 +186,7 @@ public final class AdminPort {
         }
     }
 
-    private void tellFailed(Throwable cause) {
+    private void logBindFailure(Throwable cause) {
         LOG.warn(
                 "The AdminServer is not started on address {}, port {}: {}. To run without it, set admin.enableServer=false",
                 config.httpHost(),

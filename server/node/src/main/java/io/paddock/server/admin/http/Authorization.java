@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Access checks for the commands that reveal or replace znodes (operations, section 10.3). A sender that the client port would
- * refuse is refused here too. Owned by the thread of the port.
+ * refuse is refused here too. Owned by the port's event loop.
  */
 public final class Authorization {
 
@@ -29,7 +29,7 @@ public final class Authorization {
     private final ServerConfig config;
     private final DataAccess data;
 
-    /** The client port has already verified that each sender is a super user. */
+    /** True on the client port, which has already verified that each sender is a super user. */
     private final boolean onClientPort;
 
     Authorization(ServerConfig config, DataAccess data, boolean onClientPort) {
@@ -39,8 +39,9 @@ public final class Authorization {
     }
 
     /**
-     * Comes before the checks below, because a custom provider may be slow and this thread must not wait for it. The result is ready at once
-     * unless the request names such a provider's scheme. It is null if the provider cannot decide now: see {@link #providerUnavailable}.
+     * Runs a custom authentication provider asynchronously. Call this before the checks below, because a provider may be slow and this
+     * thread must not block on it. The future is already complete unless the request names such a provider's scheme. Its value is null if
+     * the provider is unavailable: see {@link #providerUnavailable}.
      */
     CompletableFuture<Sender> askProvider(HttpHeaders headers, Sender sender) {
         CompletableFuture<Sender> unchanged = CompletableFuture.completedFuture(sender);
@@ -57,9 +58,9 @@ public final class Authorization {
     }
 
     /**
-     * Returns null if the sender may read or replace all data.
+     * Returns null if the sender may read or replace all data, and otherwise the error response.
      *
-     * @param name of the command, as the request spelled it
+     * @param name the command's name, as spelled in the request
      */
     TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
         if (onClientPort) {
@@ -100,21 +101,21 @@ public final class Authorization {
     /** Returns null if the sender may run a command that lists the paths of znodes. */
     TextResponse listingRefusal(Command command, String name, HttpHeaders headers, Sender sender) {
         Sender client = sender.behindProxy(headers, config.access());
-        AccessResult judgement = onClientPort ? AccessResult.ALLOWED : data.admit(null, null, client);
-        if (judgement == AccessResult.SCHEME_REQUIRED && isWhitelisted(command)) {
-            judgement = AccessResult.ALLOWED;
-        } else if (judgement == AccessResult.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
-            judgement = withCredentials(data::admit, headers, client);
+        AccessResult result = onClientPort ? AccessResult.ALLOWED : data.admit(null, null, client);
+        if (result == AccessResult.SCHEME_REQUIRED && isWhitelisted(command)) {
+            result = AccessResult.ALLOWED;
+        } else if (result == AccessResult.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
+            result = withCredentials(data::admit, headers, client);
         }
-        if (judgement == AccessResult.ALLOWED && config.access().policyFile() != null && !onClientPort) {
-            judgement = headers.contains(HttpHeaderNames.AUTHORIZATION)
+        if (result == AccessResult.ALLOWED && config.access().policyFile() != null && !onClientPort) {
+            result = headers.contains(HttpHeaderNames.AUTHORIZATION)
                     ? withCredentials(data::judgeListing, headers, client)
                     : data.judgeListing(null, null, client);
         }
-        return refusal(name, judgement);
+        return refusal(name, result);
     }
 
-    /** The client port answers whitelisted four-letter commands without authentication. */
+    /** The client port serves whitelisted four-letter commands without authentication. */
     private boolean isWhitelisted(Command command) {
         List<String> whitelist = config.admin().words();
         return command != Command.ACTIVITY
@@ -127,13 +128,13 @@ public final class Authorization {
 
     private static <T> T withCredentials(Check<T> check, HttpHeaders headers, Sender sender, T ifMalformed) {
         String[] words = headers.get(HttpHeaderNames.AUTHORIZATION).split(" ", -1);
-        // Netty makes a character of each byte of a header: this gives the bytes back.
+        // Netty decodes each byte of a header as one character, so ISO 8859-1 restores the bytes.
         byte[] credential = words.length == 2 ? words[1].getBytes(StandardCharsets.ISO_8859_1) : new byte[0];
         return words.length <= 2 ? check.of(words[0], credential, sender) : ifMalformed;
     }
 
-    private TextResponse refusal(String name, AccessResult judgement) {
-        return switch (judgement) {
+    private TextResponse refusal(String name, AccessResult result) {
+        return switch (result) {
             case ALLOWED -> null;
             case NOT_AUTHORIZED -> TextResponse.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
             case NOT_GRANTED ->

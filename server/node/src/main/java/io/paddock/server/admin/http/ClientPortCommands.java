@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the admin requests of the client port through the AdminServer's {@link Routes}, whether or not the AdminServer listens. Thread-safe. Its own
- * threads run the commands and make the pages, so an event loop only writes them.
+ * Runs the admin requests of the client port through the AdminServer's {@link Routes}, whether or not the AdminServer is listening.
+ * Thread-safe. Its own threads run the commands and build the response pages, so an event loop only writes them.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome closes the channel.
 public final class ClientPortCommands {
@@ -32,7 +32,7 @@ public final class ClientPortCommands {
     private static final int COMMANDS_MAX = 16;
     private static final int PAGE_BYTES = 64 << 10;
 
-    private final Semaphore places = new Semaphore(COMMANDS_MAX);
+    private final Semaphore permits = new Semaphore(COMMANDS_MAX);
     private final ExecutorService thread = AdminPort.oneThread("paddock-admin-requests", 2 * COMMANDS_MAX);
     private final ExecutorService reports = AdminPort.oneThread("paddock-admin-requests-reports", COMMANDS_MAX);
     private final ExecutorService maintenanceThread =
@@ -64,7 +64,7 @@ public final class ClientPortCommands {
 
     /** Returns at once. The caller must have verified that the client is a super user. */
     public void run(AdminRequest request, Channel channel) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             String reason = "The server is running " + COMMANDS_MAX + " other commands; try again later";
             send(
                     TextResponse.failure(HttpResponseStatus.TOO_MANY_REQUESTS, "", reason),
@@ -73,7 +73,7 @@ public final class ClientPortCommands {
             return;
         }
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        ended.thenRun(places::release);
+        ended.thenRun(permits::release);
         HttpMethod method = request.post() ? HttpMethod.POST : HttpMethod.GET;
         CompletableFuture.completedFuture("/" + request.target())
                 .thenComposeAsync(
@@ -98,11 +98,11 @@ public final class ClientPortCommands {
         sendPage(text, StandardCharsets.UTF_8.encode(text.first()), channel, ended);
     }
 
-    /** The following page is made only after the socket has accepted this one. */
+    /** Sends one page. The next page is built only after this one has been written to the socket. */
     private void sendPage(
-            AdminHttpResponse.Text text, ByteBuffer left, Channel channel, CompletableFuture<Void> ended) {
-        ByteBuffer piece = left.hasRemaining() || !text.rest().hasNext()
-                ? left
+            AdminHttpResponse.Text text, ByteBuffer remaining, Channel channel, CompletableFuture<Void> ended) {
+        ByteBuffer piece = remaining.hasRemaining() || !text.rest().hasNext()
+                ? remaining
                 : StandardCharsets.UTF_8.encode(text.rest().next());
         byte[] bytes = new byte[Math.min(piece.remaining(), PAGE_BYTES)];
         boolean more = piece.get(bytes).hasRemaining() || text.rest().hasNext();

@@ -34,7 +34,7 @@ enum Command {
     WATCHES("wchc"),
     WATCHES_BY_PATH("wchp"),
     ZABSTATE,
-    /** Not one of ZooKeeper's, and not among those that are listed: programs compare that list. */
+    /** ZooKeeper does not have this command. It is left out of {@link #LISTED}, because programs compare that list with ZooKeeper's. */
     ACTIVITY("top"),
     // ZooKeeper 3.9 does not have these either.
     ACCESS,
@@ -48,21 +48,21 @@ enum Command {
     TRANSFER_LEADERSHIP,
     UNDRAIN;
 
-    /** Those of ZooKeeper. */
+    /** The commands that ZooKeeper has. Only these appear on the index page. */
     static final List<Command> LISTED = Arrays.stream(values())
             .filter(command -> !command.readsHistory())
             .filter(command -> command != ACTIVITY && command != LARGEST_SUBTREES && !command.isMaintenance())
             .filter(command -> !command.showsIdentities())
             .toList();
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of makes none that changes.
+    @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
     private final List<String> aliases;
 
     Command(String... aliases) {
         this.aliases = List.of(aliases);
     }
 
-    /** Null if no command has this name. */
+    /** Returns the command with this name or alias, or null if there is none. */
     static Command named(String name) {
         for (Command command : values()) {
             if (command.text().equals(name) || command.aliases.contains(name)) {
@@ -72,12 +72,12 @@ enum Command {
         return null;
     }
 
-    /** The name that answers show, whichever was asked. */
+    /** Returns the primary name. Responses show it even if the request used an alias. */
     String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether it looks at each watch, ephemeral, znode or session, which may take seconds. */
+    /** Whether the command visits every watch, ephemeral, znode or session, which may take seconds. */
     boolean isReport() {
         return this == DUMP
                 || showsIdentities()
@@ -87,17 +87,17 @@ enum Command {
                 || this == LARGEST_SUBTREES;
     }
 
-    /** Whether it searches the logs, which needs the authorization of a snapshot. */
+    /** Whether the command searches the logs, which needs the same authorization as a snapshot. */
     boolean readsHistory() {
         return this == HISTORY || this == HISTORY_EXPORT;
     }
 
-    /** Whether it moves the leadership or clients. These commands require POST. */
+    /** Whether the command moves the leadership or clients. These commands require POST. */
     boolean isMaintenance() {
         return this == DRAIN || this == SHED_CONNECTIONS || this == TRANSFER_LEADERSHIP || this == UNDRAIN;
     }
 
-    /** Whether it links sessions to identities, which needs the authorization of a snapshot. */
+    /** Whether the command links sessions to identities, which needs the same authorization as a snapshot. */
     boolean showsIdentities() {
         return this == SESSION_JOURNAL || this == SESSIONS || this == ACCESS;
     }
@@ -126,7 +126,7 @@ enum Command {
         };
     }
 
-    /** True if only a server that serves its clients has an answer. */
+    /** Whether the command works only while the server is serving clients. */
     boolean needsServing() {
         return switch (this) {
             case ENVIRONMENT,

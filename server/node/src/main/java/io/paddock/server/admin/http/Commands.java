@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs the commands that only query the server or reset a statistic. Programs parse the responses, so keys, types and
- * order match ZooKeeper's. Any thread may call it. A call waits for the threads that own the data.
+ * order match ZooKeeper's. Thread-safe. A call waits for the threads that own the data.
  *
  * @param words the four-letter commands, which report and reset the same values on the client port
  */
@@ -30,19 +30,20 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
 
     private static final String TRACE_MASK = "traceMask";
 
-    /** Of the digests that are kept: how they are calculated. */
+    /** The version of the algorithm that calculates the tree's digests. */
     private static final int DIGEST_VERSION = 2;
 
-    /** True if the server has something to say about its clients and its tree. */
+    /** True if the server can run the command in its current mode. */
     boolean canAnswer(Command command) {
         return !command.needsServing() || server.mode() != Mode.NOT_SERVING;
     }
 
     /**
-     * Runs a command; none that takes or gives the data as a whole.
+     * Runs a query command. Throws {@link IllegalArgumentException} for a command that has its own handler, such as a snapshot or a
+     * restore.
      *
-     * @param parameters of the request, by name
-     * @return what the command tells; an {@code error} among it is one that the asker made
+     * @param parameters the request's parameters, by name
+     * @return the response fields; an {@code error} field reports a mistake in the request
      */
     Map<String, Object> run(Command command, Map<String, List<String>> parameters) {
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -125,8 +126,8 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
     private Map<String, Object> configuration() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("client_port", server.status().clientPort());
-        fields.put("data_dir", history(config.storage().dataDir()));
-        fields.put("data_log_dir", history(config.storage().dataLogDir()));
+        fields.put("data_dir", versionDirectory(config.storage().dataDir()));
+        fields.put("data_log_dir", versionDirectory(config.storage().dataLogDir()));
         fields.put("tick_time", config.sessions().tickMs());
         fields.put("max_client_cnxns", server.tuning().int32(Tunable.CONNECTIONS_PER_ADDRESS));
         fields.put("min_session_timeout", server.tuning().int32(Tunable.SESSION_TIMEOUT_MIN));
@@ -136,11 +137,11 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
         return fields;
     }
 
-    private static String history(java.nio.file.Path directory) {
+    private static String versionDirectory(java.nio.file.Path directory) {
         return directory.resolve("version-2").toAbsolutePath().toString();
     }
 
-    /** Who ends sessions knows when; a learner does not. */
+    /** Only the server that expires sessions knows their expiry times, so the result is empty on a learner. */
     private Map<Long, List<Long>> sessionsByExpiry() {
         Mode mode = server.mode();
         return mode == Mode.FOLLOWER || mode == Mode.OBSERVER
@@ -178,7 +179,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
         }
     }
 
-    /** Whoever reaches this port may read them, so passwords among them are hidden. */
+    /** Hides passwords, because any client that can reach this port may read the properties. */
     private static Map<String, String> systemProperties() {
         Map<String, String> shown = new TreeMap<>();
         for (String name : System.getProperties().stringPropertyNames()) {

@@ -13,12 +13,12 @@ final class ConnectionFields {
 
     private ConnectionFields() {}
 
-    /** What {@code stats} shows of each connection. */
+    /** Returns the fields that {@code stats} shows for each connection. */
     static List<Map<String, Object>> brief(List<ConnectionView> connections) {
         return connections.stream().map(ConnectionFields::brief).toList();
     }
 
-    /** @param sessionlessMs what a connection may last without a session */
+    /** @param sessionlessMs how long a connection may stay open without a session */
     static List<Map<String, Object>> full(List<ConnectionView> connections, int sessionlessMs) {
         return connections.stream()
                 .map(connection -> full(connection, sessionlessMs))
@@ -55,7 +55,7 @@ final class ConnectionFields {
         return fields;
     }
 
-    /** Sessions by the moment at which they expire if they stay silent: wall clock, rounded up to a tick. */
+    /** Groups the sessions by the wall-clock time at which they expire without a heartbeat, rounded up to a tick. */
     static Map<Long, List<Long>> byExpiry(List<SessionView> sessions, int tickMs) {
         Map<Long, List<Long>> byExpiry = new TreeMap<>();
         for (SessionView session : sessions) {

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Gives authorized users access to all of the server's data. Implemented by the runtime. Any thread. */
+/** Gives authorized users access to all of the server's data. Implemented by the runtime. Thread-safe. */
 public interface DataAccess {
 
     /** The result of an access check. */
     enum AccessResult {
-        /** All permissions, which is what the whole of the data takes. */
+        /** Access is granted. Access to all data requires all permissions. */
         ALLOWED,
         NOT_AUTHENTICATED,
         NOT_AUTHORIZED,
@@ -33,16 +33,16 @@ public interface DataAccess {
     record WrittenSnapshot(Path file, long zxid) {}
 
     /**
-     * Asks the custom provider of this scheme, without waiting. Without such a provider the result is ready at once.
+     * Runs the custom provider of this scheme asynchronously. Without such a provider, the returned future is already complete.
      *
-     * @return the sender to pass to {@link #judge} and {@link #admit}, or null if the provider cannot decide now
+     * @return the sender to pass to {@link #judge} and {@link #admit}, or null if the provider is unavailable
      */
     CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender);
 
     /**
-     * Waits for the owner of the tree.
+     * Decides whether the sender may read or replace all data. Waits for the thread that owns the tree.
      *
-     * @param credential the bytes that came, in the form of the scheme, such as {@code user:password}
+     * @param credential the bytes from the request, in the scheme's format, such as {@code user:password}
      */
     AccessResult judge(String scheme, byte[] credential, Sender sender);
 
@@ -60,24 +60,24 @@ public interface DataAccess {
     List<AuthId> certificateIdentities(Sender sender);
 
     /**
-     * Writes a snapshot into the data directory. The answer is null if that failed, and the log then says why.
+     * Writes a snapshot into the data directory. If that fails, the future completes with null and the reason is logged.
      *
-     * @return null if another snapshot is being written, and cannot be waited for
+     * @return null if another snapshot is being written, and this call cannot wait for it
      */
     CompletableFuture<WrittenSnapshot> takeSnapshot();
 
-    /** Why no snapshot can be restored here, whoever asks; null if one can. */
+    /** Returns the reason why this server cannot restore a snapshot for any user, or null if it can. */
     String whyNoRestore();
 
-    /** A new, empty file for a snapshot that comes, on the disk of the data. */
+    /** Creates an empty file for an uploaded snapshot, on the same disk as the data. */
     Path newUpload() throws IOException;
 
     /**
-     * Replaces everything that the server holds by what a snapshot shows, durably. Fails with the reason if that cannot be; then nothing
-     * has changed.
+     * Durably replaces all of the server's data with the contents of a snapshot. If that is not possible, the future fails with the reason,
+     * and nothing has changed.
      *
-     * @param snapshot is removed in any case
-     * @return the zxid with which the snapshot ends
+     * @param snapshot the uploaded file; it is deleted whether or not the restore succeeds
+     * @return the last zxid of the snapshot
      */
     CompletableFuture<Long> restore(Path snapshot);
 }

@@ -18,7 +18,7 @@ final class EnsembleFields {
 
     private EnsembleFields() {}
 
-    /** @param ensemble null for a server that stands alone, or has just lost its leader */
+    /** @param ensemble null if the server is standalone, or has just lost its leader */
     static Map<String, Object> leader(ServerConfig config, ServerView server, EnsembleView ensemble) {
         Map<String, Object> fields = new LinkedHashMap<>();
         if (ensemble == null) {
@@ -32,7 +32,7 @@ final class EnsembleFields {
         return fields;
     }
 
-    /** Of a leader or an observer master: the observers that are connected. Empty for anybody else. */
+    /** Lists the observers that are connected to a leader or an observer master. The list is empty on any other server. */
     static Map<String, Object> observers(EnsembleView ensemble, List<LearnerView> connections) {
         List<EnsembleView.Member> members = ensemble == null ? List.of() : ensemble.members();
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ final class EnsembleFields {
         return fields;
     }
 
-    /** The voters by number. */
+    /** Returns the voters by server id. */
     static Map<Long, Object> votingView(ServerConfig config, ServerView server) {
         Map<Long, Object> voters = new LinkedHashMap<>();
         if (config.ensemble() == null) {
@@ -84,7 +84,7 @@ final class EnsembleFields {
         return voters;
     }
 
-    /** @param lastZxid of the tree; asked only of a member that serves */
+    /** @param lastZxid the tree's last zxid, which is available only while the server is serving */
     static Map<String, Object> zabState(ServerConfig config, ServerView server, Mode mode, long lastZxid) {
         Peer now = server.member().members().peer(config.serverId());
         Peer self = now == null ? config.ensemble().ensemble().peer(config.serverId()) : now;
@@ -102,7 +102,7 @@ final class EnsembleFields {
         return fields;
     }
 
-    /** All that the original tells about the addresses of a server; nobody tries here whether they are reached. */
+    /** Returns all the fields that ZooKeeper reports about a server's addresses. Paddock does not test whether the addresses are reachable. */
     private static Map<String, Object> addresses(Peer peer, ToIntFunction<Peer.Address> port) {
         List<String> all = texts(peer, port);
         List<Integer> ports =
@@ -131,7 +131,7 @@ final class EnsembleFields {
                 .toList();
     }
 
-    /** Empty for another member whose client port stands in its own file only. */
+    /** Returns an empty string for another member whose client port is set only in its own configuration file. */
     private static String clientAddress(ServerConfig config, Peer peer) {
         if (peer.client() != null) {
             return text(peer.client().host(), peer.client().port());

@@ -22,18 +22,18 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the HTTP requests of one connection, one at a time and in order. Owned by the thread of the port. */
+/** Handles the HTTP requests of one connection, one at a time and in order. Owned by the port's event loop. */
 final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
-    /** Requests that a client may send behind one that is not answered yet. */
+    /** The maximum number of pipelined requests that may wait for the response to an earlier request. */
     private static final int WAITING_MAX = 16;
 
     private final Routes routes;
     private final ArrayDeque<FullHttpRequest> waiting = new ArrayDeque<>(0);
     private boolean answering;
-    /** The last answer is on its way, or waited for: what was asked behind its request is not answered. */
+    /** True once the connection's last response is pending or being sent. Later requests are ignored. */
     private boolean ended;
 
     private int ignored;
@@ -46,7 +46,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         if (ended) {
-            // Each of these can leave a 100 Continue in the output, and the codec remembers its method.
+            // Limit the ignored requests. Each can queue a 100 Continue, and the codec stores each request's method.
             if (++ignored > WAITING_MAX) {
                 context.close();
             }
@@ -63,7 +63,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are looked at here.
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback handles both success and failure.
     private void answer(ChannelHandlerContext context, FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
             ended = true;
@@ -77,7 +77,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
         answering = true;
         if (routes.isReport(request)) {
-            // Scripts close their half behind the request, sooner than a report is made.
+            // Scripts shut down their output right after the request, before the report is ready.
             context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         }
         boolean bodiless = request.method().equals(HttpMethod.HEAD);
@@ -175,7 +175,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             LOG.debug("An AdminServer connection was lost: {}", cause.toString());
             context.close();
         } else if (ended) {
-            LOG.warn("Closing an AdminServer connection after an error", cause); // Its last answer may be half sent.
+            LOG.warn("Closing an AdminServer connection after an error", cause); // The last response may be half sent.
             context.close();
         } else {
             ended = true;

@@ -27,7 +27,7 @@ record FileResponse(File file, Map<String, String> headers) implements AdminHttp
     @Override
     public ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless) {
         if (!context.channel().isActive()) {
-            return context.newFailedFuture(new ClosedChannelException()); // Nobody waits any more: it stays closed.
+            return context.newFailedFuture(new ClosedChannelException()); // The client has gone, so skip the file.
         }
         ChannelFuture sent;
         try {
@@ -44,8 +44,7 @@ record FileResponse(File file, Map<String, String> headers) implements AdminHttp
         return sent;
     }
 
-    @SuppressWarnings(
-            "FutureReturnValueIgnored") // If the head cannot be written, nor can the body, which is looked at.
+    @SuppressWarnings("FutureReturnValueIgnored") // If writing the head fails, the body's future fails too.
     private ChannelFuture sendAll(ChannelHandlerContext context, boolean keepAlive) throws IOException {
         // On Windows, a RandomAccessFile would keep a purge from deleting the file.
         ChunkedNioFile body = new ChunkedNioFile(FileChannel.open(file.toPath()), PIECE_BYTES);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The TLS setup of an HTTP port (operations, section 10.4).
  *
- * @param plainToo the port also accepts plaintext requests
+ * @param plainToo true if the port also accepts plaintext requests
  * @param portName the name of the port in log lines
  */
 public record Https(LiveTls tls, boolean plainToo, String portName) {
@@ -30,7 +30,7 @@ public record Https(LiveTls tls, boolean plainToo, String portName) {
     private static final class HstsHandler extends ChannelOutboundHandlerAdapter {
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // It is the promise.
+        @SuppressWarnings("FutureReturnValueIgnored") // The returned future is the caller's promise.
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             if (message instanceof HttpResponse response && isEncrypted(context.channel())) {
                 response.headers().set("strict-transport-security", "max-age=86400; includeSubDomains");
@@ -39,13 +39,13 @@ public record Https(LiveTls tls, boolean plainToo, String portName) {
         }
     }
 
-    /** Appends what decrypts. */
+    /** Appends the TLS handlers to the pipeline. */
     public void appendTo(ChannelPipeline pipeline, InetSocketAddress client) {
         pipeline.addLast(plainToo ? new TlsDetector(() -> tls.serverHandler(client)) : tls.serverHandler(client));
         pipeline.addLast(new TlsGuard("HTTP client", reason -> warn(client, reason)));
     }
 
-    /** To stand behind the codec. */
+    /** Appends the handler that adds the HSTS header. It must come after the HTTP codec. */
     static void appendHeaderTo(ChannelPipeline pipeline) {
         pipeline.addLast(new HstsHandler());
     }

@@ -25,14 +25,14 @@ public final class JsonText implements Iterator<String> {
     private final JsonGenerator json;
     private final int pieceChars;
 
-    /** What is left of the objects and arrays that have begun, the innermost first. */
+    /** Iterators over the remaining members of the unfinished objects and arrays, innermost first. */
     private final ArrayDeque<Iterator<?>> open = new ArrayDeque<>();
 
-    private JsonText(Map<String, ?> fields, boolean laidOut, int pieceChars) {
+    private JsonText(Map<String, ?> fields, boolean pretty, int pieceChars) {
         this.pieceChars = pieceChars;
         try {
             json = FACTORY.createGenerator(out);
-            if (laidOut) {
+            if (pretty) {
                 DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
                 printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
                 json.setPrettyPrinter(printer);
@@ -43,17 +43,17 @@ public final class JsonText implements Iterator<String> {
         }
     }
 
-    /** @param fields texts, numbers, booleans, null, collections and maps of such */
+    /** Returns pretty-printed JSON. The values may be strings, numbers, booleans, null, and collections and maps of these. */
     static String of(Map<String, ?> fields) {
         return new JsonText(fields, true, Integer.MAX_VALUE).next();
     }
 
-    /** The same on one line. */
+    /** Like {@link #of}, but on one line. */
     public static String compact(Map<String, ?> fields) {
         return new JsonText(fields, false, Integer.MAX_VALUE).next();
     }
 
-    /** As {@link #of}; each piece but the last has so many characters, or some more. */
+    /** Like {@link #of}, but in chunks. Each chunk except the last has at least {@code pieceChars} characters. */
     static JsonText inPieces(Map<String, ?> fields, int pieceChars) {
         return new JsonText(fields, true, pieceChars);
     }
@@ -108,7 +108,7 @@ public final class JsonText implements Iterator<String> {
             json.writeStartArray();
             open.push(elements.iterator());
         } else {
-            json.writePOJO(value); // Without a codec: texts, numbers, booleans and null, and an error for all else.
+            json.writePOJO(value); // Without a codec, this accepts only strings, numbers, booleans and null.
         }
     }
 

@@ -17,27 +17,28 @@ import java.util.concurrent.TimeUnit;
  */
 final class LingeringClose extends ChannelInboundHandlerAdapter {
 
-    private static final int LISTENS_MS = 1_000;
+    private static final int LINGER_MS = 1_000;
 
     private LingeringClose() {}
 
-    /** @param said is on its way */
-    @SuppressWarnings("FutureReturnValueIgnored") // Whatever fails here, the connection has ended.
-    static void endAfter(ChannelFuture said) {
-        Channel channel = said.channel();
+    /** Starts the lingering close when the write of the last response completes. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Any failure here means that the connection is already closed.
+    static void endAfter(ChannelFuture lastWrite) {
+        Channel channel = lastWrite.channel();
         channel.pipeline().addFirst(new LingeringClose());
-        said.addListener(written -> {
+        lastWrite.addListener(written -> {
             SslHandler tls = channel.pipeline().get(SslHandler.class);
             if (tls == null) {
                 ((SocketChannel) channel).shutdownOutput();
             } else {
-                tls.closeOutbound(); // Says that nothing is missing.
+                tls.closeOutbound(); // Sends close_notify, so the client knows that the response is complete.
             }
-            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false); // A report allows it.
+            // Exchange enables half closure for reports.
+            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
             if (((SocketChannel) channel).isInputShutdown()) {
                 channel.close();
             }
-            channel.eventLoop().schedule(() -> channel.close(), LISTENS_MS, TimeUnit.MILLISECONDS);
+            channel.eventLoop().schedule(() -> channel.close(), LINGER_MS, TimeUnit.MILLISECONDS);
         });
     }
 

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.charset.StandardCharsets;
 
-/** Counts the connections of a port, and rejects those above the limit. Owned by the thread of the port. */
+/** Counts the connections of a port, and rejects those above the limit. Owned by the port's event loop. */
 @Sharable
 final class OpenConnections extends ChannelInboundHandlerAdapter {
 

@@ -7,14 +7,14 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 
-/** Joins the parts of a request, up to a limit for its body. */
+/** Aggregates the parts of a request, and limits the size of its body. */
 class RequestAggregator extends HttpObjectAggregator {
 
     private static final int BODY_BYTES_MAX = 8 << 10;
 
     private final String tooLarge;
 
-    /** For the small bodies of ordinary requests. */
+    /** Creates the aggregator for ordinary requests, whose bodies are small. */
     RequestAggregator() {
         this(BODY_BYTES_MAX, "The request body is limited to " + BODY_BYTES_MAX + " bytes.");
     }

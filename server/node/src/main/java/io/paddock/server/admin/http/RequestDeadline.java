@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * Limits the time until a connection's next request is complete, however many reads that takes. At the deadline, an
  * idle connection is closed. For a partial request, the event {@link #TOO_SLOW} lets the server send an error first.
- * Owned by the thread of the port.
+ * Owned by the port's event loop.
  */
 final class RequestDeadline extends ChannelInboundHandlerAdapter {
 
-    /** A request has begun and did not end in time. */
+    /** The event that is fired when a request has started but is not complete at the deadline. */
     static final Object TOO_SLOW = new Object();
 
     private final int msMax;
@@ -41,14 +41,14 @@ final class RequestDeadline extends ChannelInboundHandlerAdapter {
         context.fireChannelInactive();
     }
 
-    /** From now on the next request is waited for. */
+    /** Starts the deadline for the next request. */
     void await(ChannelHandlerContext context) {
         settle();
         begun = false;
         end = context.executor().schedule(() -> expire(context), msMax, TimeUnit.MILLISECONDS);
     }
 
-    /** The request is here. */
+    /** Cancels the deadline. Called when the request is complete or the connection has closed. */
     void settle() {
         if (end != null) {
             end.cancel(false);

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The {@code restore} command, which replaces all of the server's data with a snapshot. It requires all permissions
- * (operations, section 10.3). Owned by the thread of the port.
+ * (operations, section 10.3). Owned by the port's event loop.
  */
 final class RestoreCommand {
 
@@ -33,7 +33,7 @@ final class RestoreCommand {
         this.rate = new RateLimit(config.admin().rateLimitMs(), TimeUnit.MILLISECONDS);
     }
 
-    /** Null if the snapshot may come. Said before it is sent. */
+    /** Returns the error response, or null if the upload may start. Called before the body is received. */
     TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
         TextResponse refusal = authorization.refusal(name, headers, sender);
         if (refusal != null) {
@@ -55,15 +55,15 @@ final class RestoreCommand {
         return null;
     }
 
-    /** A new file for what comes. */
+    /** Creates the file for an upload. */
     Path newFile() throws IOException {
         return data.newUpload();
     }
 
     /**
-     * The snapshot is there.
+     * Restores a snapshot that has been uploaded completely.
      *
-     * @param port the thread that goes on when it is done
+     * @param port the port's event loop, which completes the result
      */
     CompletableFuture<AdminHttpResponse> run(String name, Path snapshot, Executor port) {
         long startNanos = System.nanoTime();
@@ -85,7 +85,7 @@ final class RestoreCommand {
         return "The snapshot was not restored, and nothing has changed: " + cause.getMessage();
     }
 
-    /** It came to nothing: who tries again need not wait. */
+    /** Returns the response for a failed restore. A failure does not count against the rate limit, so the client can retry at once. */
     TextResponse failed(String name, String error) {
         rate.forget();
         counters.increment(Metric.RESTORE_ERROR_COUNT);

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes a request to its command, and returns the response. Owned by the thread of the port.
+ * Routes a request to its command, and returns the response. Owned by the port's event loop.
  *
  * @param pages the handlers of URLs that are not commands
  * @param plainRequests called for each request without TLS; null if the port has no TLS
@@ -54,9 +54,9 @@ record Routes(
     private static final List<HttpMethod> METHODS = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.POST);
 
     /**
-     * Answers at once, unless it has to wait for the disk or for a report.
+     * Returns the response. The future is already complete unless the command has to wait, for example for the disk or for a report.
      *
-     * @param port its thread, which completes what is answered later
+     * @param port the port's event loop, which completes delayed responses
      */
     CompletableFuture<AdminHttpResponse> answer(FullHttpRequest request, Channel channel, Executor port) {
         if (plainRequests != null && !Https.isEncrypted(channel)) {
@@ -105,7 +105,7 @@ record Routes(
         if (sender.isDone()) {
             return answerCommand(name, request, parameters, sender.join(), channel, port);
         }
-        // The caller releases the request, so the provider's wait needs a copy that the garbage collector frees.
+        // The caller releases the request, so make a heap copy that stays valid while the provider runs.
         FullHttpRequest kept = request.replace(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(request.content())));
         return sender.thenComposeAsync(known -> answerCommand(name, kept, parameters, known, channel, port), port);
     }
@@ -197,7 +197,7 @@ record Routes(
                 export -> StreamingResponse.ofPieces(export.text(), version, export.release()));
     }
 
-    /** A client ends its search by closing the connection. */
+    /** Converts the result of a search to a response. A client cancels its search by closing the connection. */
     @SuppressWarnings("FutureReturnValueIgnored") // The returned future has the outcome.
     private static <T> CompletableFuture<AdminHttpResponse> whenSearched(
             Command command, CompletableFuture<T> search, Channel channel, Function<T, AdminHttpResponse> answer) {
@@ -233,7 +233,7 @@ record Routes(
 
     private AdminHttpResponse run(MaintenanceCommands.Call call, Command command, String name) {
         try {
-            synchronized (maintenance) { // The AdminServer and the client port each have a thread.
+            synchronized (maintenance) { // The AdminServer and the client port use separate threads.
                 return TextResponse.success(command, call.run(maintenance));
             }
         } catch (MaintenanceFailure failure) {
@@ -245,8 +245,8 @@ record Routes(
     }
 
     /**
-     * Returns null unless a foreign web page may have sent the request. Other sites may link to commands that only read: the
-     * browser does not show them the response.
+     * Returns null unless a foreign web page may have sent the request. Other sites may link to read-only commands, because the browser
+     * does not let those sites read the response.
      */
     TextResponse foreignPageRefusal(HttpRequest request, String path) {
         String reason = browsers.hostRefusal(request.headers());
@@ -260,9 +260,9 @@ record Routes(
         return reason == null ? null : TextResponse.sentence(HttpResponseStatus.FORBIDDEN, reason);
     }
 
-    /** On the thread of the reports. */
+    /** Runs on the report thread. */
     private AdminHttpResponse report(Command command, String name, HttpVersion version) {
-        if (!commands.canAnswer(command)) { // It may have waited.
+        if (!commands.canAnswer(command)) { // The mode may have changed while the task was queued.
             return TextResponse.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
         }
         try {
@@ -274,7 +274,7 @@ record Routes(
         }
     }
 
-    /** On the thread of the reports. */
+    /** Runs on the report thread. */
     private AdminHttpResponse sessionReport(
             Command command, Map<String, List<String>> parameters, HttpVersion version) {
         try {
@@ -291,12 +291,12 @@ record Routes(
         return TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer");
     }
 
-    /** Whether it brings a snapshot to be restored. */
+    /** Whether the request uploads a snapshot to restore. */
     boolean restores(HttpRequest request) {
         return request.method().equals(HttpMethod.POST) && Command.named(nameOf(request)) == Command.RESTORE;
     }
 
-    /** Whether it may take its time, and others may follow on the same connection. */
+    /** Whether the connection may be kept alive even though the response is not ready at once. */
     boolean mayTakeItsTime(HttpRequest request) {
         return isReport(request) || WebPages.serving(pages, pathOf(request)) != null;
     }
@@ -310,7 +310,7 @@ record Routes(
         return WebPages.serving(pages, WebPages.START) != null;
     }
 
-    /** If the commands are at the root, programs get their list there, and only browsers are redirected. */
+    /** If the command URL is the root, programs get the list of commands there, and only browsers are redirected. */
     private boolean wantsConsole(HttpRequest request) {
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
@@ -319,12 +319,12 @@ record Routes(
                         || request.headers().get(HttpHeaderNames.ACCEPT, "").contains("text/html"));
     }
 
-    /** By which a command is asked; empty if this is none. */
+    /** Returns the command name in the request's URL, or an empty string if the URL is not a command URL. */
     String nameOf(HttpRequest request) {
         return nameIn(pathOf(request));
     }
 
-    /** With its escapes. */
+    /** Returns the path of the URL, still percent-encoded. */
     static String pathOf(HttpRequest request) {
         return request.uri().split("[?]", -1)[0];
     }
@@ -337,7 +337,7 @@ record Routes(
         return CompletableFuture.completedFuture(answer);
     }
 
-    /** Null for what is below the URL of the commands. */
+    /** Returns the response to a request that runs no command, or null if the request should be dispatched to a command. */
     private TextResponse withoutCommand(HttpMethod method, String path) {
         if (method.equals(HttpMethod.TRACE)) {
             return TextResponse.sentence(HttpResponseStatus.FORBIDDEN, "The TRACE method is not allowed.");
@@ -361,7 +361,10 @@ record Routes(
         return links.toString();
     }
 
-    /** Null if the command can be run. Two of these have status 200, as with ZooKeeper: programs read the error. */
+    /**
+     * Returns the error response, or null if the command can run. As in ZooKeeper, "unknown command" and "not serving" have status 200, and
+     * programs read the {@code error} field.
+     */
     private TextResponse refusal(String name, HttpMethod method) {
         Command command = Command.named(name);
         if (command == null) {
@@ -374,7 +377,7 @@ record Routes(
                     name,
                     "This command requires POST, with a snapshot as the request body");
         } else if (command.isMaintenance()) {
-            // Unlike below, the status shows the failure: no older program expects 200.
+            // Unlike the commands below, these report failure in the status, because no older program expects 200.
             if (!method.equals(HttpMethod.POST)) {
                 return TextResponse.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires POST");
             }
@@ -384,7 +387,7 @@ record Routes(
         } else if (method.equals(HttpMethod.POST)) {
             return TextResponse.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires GET");
         }
-        return command.readsHistory() || commands.canAnswer(command) // The search has a better reason to give.
+        return command.readsHistory() || commands.canAnswer(command) // A history search gives a more specific error.
                 ? null
                 : TextResponse.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
     }

@@ -18,8 +18,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  *
  * @param serverAddress the address of this server that the sender connected to
  * @param certificates the sender's chain, with its own certificate first; empty if it presented none
- * @param provided the identities that a custom provider gave this request; empty if it rejected the request, and null if none was asked
- * @param isConsole the request has the console's header; any sender can claim that, and only loses its grants in a drafted policy
+ * @param provided the identities that a custom provider gave this request; empty if it rejected the request, and null if no provider was
+ *     called
+ * @param isConsole true if the request has the console's header. Any sender can set that header, but the only effect is that a drafted
+ *     policy gets no grants for the request.
  */
 public record Sender(
         InetSocketAddress address,
@@ -28,12 +30,12 @@ public record Sender(
         List<AuthId> provided,
         boolean isConsole) {
 
-    /** A page sends it to its server, and that server to the others. */
+    /** A console page sends this header to its server, and that server sends it to the other servers. */
     public static final String CONSOLE_HEADER = "x-paddock-console";
 
     private static final String FORWARDED_FOR = "X-Forwarded-For";
 
-    /** Stands for a client that the proxy did not identify. Such a client must not get the proxy's permissions. */
+    /** The address of a client that the proxy did not identify. Such a client must not get the proxy's permissions. */
     private static final InetAddress UNKNOWN = NetUtil.createInetAddressFromIpAddressString("0.0.0.0");
 
     public Sender(InetSocketAddress address, InetAddress serverAddress, List<X509Certificate> certificates) {

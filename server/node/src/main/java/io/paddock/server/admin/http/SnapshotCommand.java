@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The {@code snapshot} command, which writes a snapshot and sends it. It requires all permissions (operations, section
- * 10.3). Owned by the thread of the port.
+ * 10.3). Owned by the port's event loop.
  */
 final class SnapshotCommand {
 
@@ -23,7 +23,7 @@ final class SnapshotCommand {
     private final Authorization authorization;
     private final DataAccess data;
     private final Counters counters;
-    /** In the unit in which ZooKeeper takes this number here, whatever its key says: backup scripts ask as often. */
+    /** ZooKeeper reads this interval as microseconds here, although its key says ms. Paddock does the same, because backup scripts rely on it. */
     private final RateLimit rate;
 
     SnapshotCommand(ServerConfig config, Authorization authorization, DataAccess data, Counters counters) {
@@ -35,10 +35,10 @@ final class SnapshotCommand {
     }
 
     /**
-     * Begins it, or says why not.
+     * Starts a snapshot, or returns the reason for refusing it.
      *
-     * @param name by which the command was asked
-     * @param port the thread that goes on when the snapshot is written
+     * @param name the command's name, as spelled in the request
+     * @param port the port's event loop, which completes the result when the snapshot is written
      */
     CompletableFuture<AdminHttpResponse> run(
             String name, HttpHeaders headers, Sender sender, Map<String, List<String>> parameters, Executor port) {
@@ -74,7 +74,7 @@ final class SnapshotCommand {
                 : TextResponse.success(Command.SNAPSHOT, Map.of()).with(headers);
     }
 
-    /** Null if it may go on. */
+    /** Returns the error response, or null if the snapshot may be taken. */
     private TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
         TextResponse refusal = authorization.refusal(name, headers, sender);
         if (refusal != null) {

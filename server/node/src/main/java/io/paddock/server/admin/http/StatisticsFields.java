@@ -65,7 +65,7 @@ final class StatisticsFields {
         return numbers.getOrDefault(metric.shownAs(), 0);
     }
 
-    /** -1 where there was none yet. */
+    /** Returns the last, minimum and maximum size. Each is -1 until a size has been recorded. */
     private Map<String, Object> sizes(String metric) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (String which : new String[] {"last", "min", "max"}) {

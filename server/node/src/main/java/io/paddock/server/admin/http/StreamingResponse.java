@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 
 /**
  * A JSON response that is generated while it is sent, so that a list of millions of entries is never in memory all at
- * once. Owned by the thread of the port once sending begins.
+ * once. Owned by the port's event loop once sending begins.
  */
 final class StreamingResponse implements AdminHttpResponse {
 
-    /** An answer that is no longer goes as one, with its length. */
+    /** A response up to this size is sent in one piece, with a {@code Content-Length}. */
     static final int PIECE_CHARS = 256 << 10;
 
     private final String first;
@@ -40,37 +40,37 @@ final class StreamingResponse implements AdminHttpResponse {
         this.chunked = chunked;
     }
 
-    /** @param version of the request: who knows no chunks takes the end of the connection for that of a long answer */
+    /** @param version the request's HTTP version; HTTP/1.0 has no chunked encoding, so a long response ends by closing the connection */
     static AdminHttpResponse of(Map<String, ?> fields, HttpVersion version) {
         Runnable giveBack = () -> fields.values().forEach(BudgetedMap::giveBack);
-        boolean goesOn = false;
+        boolean continues = false;
         try {
             JsonText text = JsonText.inPieces(fields, PIECE_CHARS);
             String first = text.next();
-            goesOn = text.hasNext();
-            return goesOn
+            continues = text.hasNext();
+            return continues
                     ? new StreamingResponse(first, text, version.compareTo(HttpVersion.HTTP_1_1) >= 0, giveBack)
                     : new TextResponse(HttpResponseStatus.OK, TextResponse.JSON, first, Map.of());
         } finally {
-            if (!goesOn) {
+            if (!continues) {
                 giveBack.run();
             }
         }
     }
 
-    /** Sends at least one piece of finished text. {@code onEnd} runs when the response is sent or has failed. */
+    /** Sends prepared text, which must have at least one chunk. {@code onEnd} runs when the response is sent or has failed. */
     static AdminHttpResponse ofPieces(Iterator<String> pieces, HttpVersion version, Runnable onEnd) {
         return new StreamingResponse(pieces.next(), pieces, version.compareTo(HttpVersion.HTTP_1_1) >= 0, onEnd);
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // If the head cannot be written, nor can what is looked at.
+    @SuppressWarnings("FutureReturnValueIgnored") // If writing the head fails, the returned future fails too.
     public ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless) {
-        boolean goesOn = keepAlive && chunked;
+        boolean continues = keepAlive && chunked;
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         head.headers().set(HttpHeaderNames.CONTENT_TYPE, TextResponse.JSON).set("x-content-type-options", "nosniff");
         HttpUtil.setTransferEncodingChunked(head, chunked);
-        HttpUtil.setKeepAlive(head, goesOn);
+        HttpUtil.setKeepAlive(head, continues);
         ChannelPromise sent = context.newPromise().addListener(ended -> onEnd.run());
         context.write(head);
         if (bodiless) {
@@ -78,19 +78,19 @@ final class StreamingResponse implements AdminHttpResponse {
         } else {
             sendPiece(context, () -> first, sent);
         }
-        if (!goesOn) {
+        if (!continues) {
             LingeringClose.endAfter(sent);
         }
         return sent;
     }
 
-    /** The next one is made when the socket has taken this one, and the thread has been to its other sockets. */
-    @SuppressWarnings("FutureReturnValueIgnored") // Whatever becomes of them ends in the promise.
+    /** Sends one chunk. The next chunk is built after this one has been written, and after the event loop has served its other sockets. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the promise.
     private void sendPiece(ChannelHandlerContext context, Supplier<String> piece, ChannelPromise sent) {
         byte[] bytes;
         try {
             bytes = piece.get().getBytes(StandardCharsets.UTF_8);
-        } catch (RuntimeException | Error broken) { // Or nothing would ever end this connection.
+        } catch (RuntimeException | Error broken) { // Otherwise the connection would stay open forever.
             sent.tryFailure(broken);
             context.close();
             throw broken;

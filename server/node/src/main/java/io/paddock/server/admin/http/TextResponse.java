@@ -26,20 +26,20 @@ record TextResponse(HttpResponseStatus status, String contentType, String body, 
         return new TextResponse(status, JSON, JsonText.of(fields), Map.of());
     }
 
-    /** @param told by the command; an {@code error} among it is one that the asker made */
-    static TextResponse success(Command command, Map<String, ?> told) {
-        return json(HttpResponseStatus.OK, fields(command, told));
+    /** @param result the command's result fields; an {@code error} field reports a mistake in the request */
+    static TextResponse success(Command command, Map<String, ?> result) {
+        return json(HttpResponseStatus.OK, fields(command, result));
     }
 
-    /** Of {@link #success}. */
-    static Map<String, Object> fields(Command command, Map<String, ?> told) {
-        Map<String, Object> fields = new LinkedHashMap<>(told);
+    /** Returns the fields of a {@link #success} response. */
+    static Map<String, Object> fields(Command command, Map<String, ?> result) {
+        Map<String, Object> fields = new LinkedHashMap<>(result);
         fields.put("command", command.text());
         fields.putIfAbsent("error", null);
         return fields;
     }
 
-    /** @param name by which the command was asked */
+    /** @param name the command's name, as spelled in the request */
     static TextResponse failure(HttpResponseStatus status, String name, String error) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("command", name);
@@ -51,7 +51,7 @@ record TextResponse(HttpResponseStatus status, String contentType, String body, 
         return new TextResponse(HttpResponseStatus.OK, null, html, Map.of());
     }
 
-    /** For requests that reach no command. */
+    /** Returns a plain-text response, for requests that reach no command. */
     static TextResponse sentence(HttpResponseStatus status, String text) {
         return new TextResponse(status, "text/plain; charset=utf-8", text + "\n", Map.of());
     }
@@ -73,8 +73,8 @@ record TextResponse(HttpResponseStatus status, String contentType, String body, 
         return new BytesResponse(status, all, body.getBytes(StandardCharsets.UTF_8)).send(context, keepAlive, bodiless);
     }
 
-    /** Sends it to somebody with whom this cannot go on. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The connection ends, whatever becomes of the answer.
+    /** Sends this response and closes the connection. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The connection closes whether or not the write succeeds.
     void sendLast(ChannelHandlerContext context) {
         send(context, false, false);
     }

@@ -21,22 +21,22 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Streams the snapshot of a {@code restore} request to disk, whatever its size, and closes the connection after the
- * response. Other requests pass through. Owned by the thread of the port.
+ * response. Other requests pass through. Owned by the port's event loop.
  */
 final class Uploads extends ChannelInboundHandlerAdapter {
 
     private enum State {
         PASSING,
-        /** A custom provider checks the credentials. The socket is not read. */
+        /** A custom provider is checking the credentials. Reading from the socket is paused. */
         AUTHENTICATING,
         RECEIVING,
-        /** The answer is on its way, or waited for: nothing that comes is looked at. */
+        /** The response is pending or being sent. All further input is discarded. */
         ENDING
     }
 
     private final Routes routes;
     private final RestoreCommand restore;
-    /** What had already been read when the wait for the provider began. */
+    /** The messages that had already been read when the wait for the provider began. */
     private final ArrayDeque<Object> held = new ArrayDeque<>(0);
 
     private State state = State.PASSING;
@@ -86,7 +86,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     private void resume(ChannelHandlerContext context, Sender sender) {
         context.channel().config().setAutoRead(true);
         try {
-            while (!held.isEmpty()) { // Empty if the connection has ended meanwhile.
+            while (!held.isEmpty()) { // Empty if the connection has closed meanwhile.
                 receive(context, held.remove(), sender);
             }
         } catch (RuntimeException failed) {
@@ -101,7 +101,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
                 begin(context, request, sender);
             }
             if (message instanceof HttpContent content && state == State.RECEIVING) {
-                take(context, content);
+                writeContent(context, content);
             }
         } catch (IOException full) {
             end(context, restore.failed(name, "Cannot write the uploaded snapshot to dataDir: " + full.getMessage()));
@@ -110,8 +110,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         }
     }
 
-    @SuppressWarnings(
-            "FutureReturnValueIgnored") // Whoever cannot be told to go on sends nothing, and runs into the deadline.
+    @SuppressWarnings("FutureReturnValueIgnored") // If 100 Continue is not sent, the request times out.
     private void begin(ChannelHandlerContext context, HttpRequest request, Sender sender) throws IOException {
         TextResponse refusal = sender == null
                 ? Authorization.providerUnavailable(name)
@@ -128,8 +127,8 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are looked at here.
-    private void take(ChannelHandlerContext context, HttpContent content) throws IOException {
+    @SuppressWarnings("FutureReturnValueIgnored") // The restore's future turns a failure into a response.
+    private void writeContent(ChannelHandlerContext context, HttpContent content) throws IOException {
         if (content.decoderResult().isFailure()) {
             end(context, restore.failed(name, "The body of the request is malformed"));
             return;
@@ -141,7 +140,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         ChannelHandlerContext first = context.pipeline().context(RequestDeadline.class);
         RequestDeadline deadline = (RequestDeadline) first.handler();
         if (!(content instanceof LastHttpContent)) {
-            deadline.await(first); // It may take long as a whole.
+            deadline.await(first); // The timeout applies to each part, because the whole upload may take long.
             return;
         }
         deadline.settle();
@@ -149,7 +148,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         file = null;
         state = State.ENDING;
         Path whole = path;
-        path = null; // Whoever restores it removes it.
+        path = null; // The restore deletes the file.
         restore.run(name, whole, context.executor())
                 .whenComplete((answer, failure) -> answer.send(context, false, false));
     }
@@ -171,13 +170,13 @@ final class Uploads extends ChannelInboundHandlerAdapter {
                 Files.deleteIfExists(path);
             }
         } catch (IOException left) {
-            // The next start removes it.
+            // The server deletes the file at its next start.
         }
         file = null;
         path = null;
     }
 
-    /** The aggregator behind this handler would ask for more input. */
+    /** Withholds this event during authentication, because the aggregator after this handler would request more input. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         if (state != State.AUTHENTICATING) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** What the port serves besides the commands: the console and the health endpoints. Called by the thread of the port. */
+/** A handler for URLs other than commands: the console or the health endpoints. Called on the port's event loop. */
 public interface WebPages {
 
     String START = "/console/";
@@ -24,10 +24,10 @@ public interface WebPages {
     boolean takesLargeBody(HttpRequest request);
 
     /**
-     * Called for a path that is served.
+     * Handles a request for a path that this handler {@linkplain #serves serves}.
      *
-     * @param request is only lent for the call
-     * @param port its thread, which completes what is answered later
+     * @param request valid only during this call
+     * @param port the port's event loop, which completes delayed responses
      */
     CompletableFuture<AdminHttpResponse> answer(
             FullHttpRequest request, String path, Map<String, List<String>> parameters, Channel channel, Executor port);

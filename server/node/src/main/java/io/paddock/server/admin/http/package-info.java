@@ -6,8 +6,8 @@
  * the four-letter commands, they get their data from {@link io.paddock.server.admin.ServerView}.
  * {@link ClientPortCommands} runs the same commands for the client port, on its own threads.
  *
- * <p><b>Owner:</b> the thread of the port, {@code paddock-admin-http}, which may wait for the threads that own the
- * data. {@code paddock-admin-http-reports} builds the reports, and {@code StreamingResponse} streams the long ones.
- * <b>Uses:</b> {@code admin}, {@code config}, {@code metrics}, Netty, Jackson's generator.
+ * <p><b>Owner:</b> the port's event loop, {@code paddock-admin-http}, which may wait for the threads that own the data.
+ * {@code paddock-admin-http-reports} builds the reports, and {@code StreamingResponse} streams the long ones. <b>Uses:</b> {@code admin},
+ * {@code config}, {@code metrics}, Netty, Jackson's generator.
  */
 package io.paddock.server.admin.http;
