@@ -33,7 +33,7 @@ import javax.management.ReflectionException;
  */
 final class Bean implements DynamicMBean {
 
-    /** {@code Mon Dec 21 14:04:16 UTC 2026}, whatever the locale. */
+    /** Formats a time like {@code Mon Dec 21 14:04:16 UTC 2026}, in every locale. */
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US)
             .withZone(ZoneId.systemDefault());
 
@@ -46,7 +46,7 @@ final class Bean implements DynamicMBean {
     private final Map<String, Consumer<Object>> setters = new HashMap<>();
     private final Map<String, Operation> operations = new LinkedHashMap<>();
 
-    /** @param className that programs are told, below {@code org.apache.zookeeper.server}: some look for it */
+    /** @param className the class name to report, relative to {@code org.apache.zookeeper.server}; some programs look for it */
     Bean(String className) {
         this.className = "org.apache.zookeeper.server." + className;
     }
@@ -80,7 +80,7 @@ final class Bean implements DynamicMBean {
         return attribute(name, "boolean", false, value::getAsBoolean);
     }
 
-    /** A flag whose getter begins with {@code is} in the original, which its description tells. */
+    /** Adds a flag whose getter in ZooKeeper starts with {@code is}. The attribute's metadata reports that. */
     Bean isFlag(String name, BooleanSupplier value) {
         return attribute(name, "boolean", true, value::getAsBoolean);
     }
@@ -90,7 +90,7 @@ final class Bean implements DynamicMBean {
         return this;
     }
 
-    /** Lets tools set an attribute that was added before. The setter refuses a value by {@link IllegalArgumentException}. */
+    /** Makes an existing attribute writable. The setter rejects a value by throwing {@link IllegalArgumentException}. */
     Bean writable(String name, Consumer<Object> setter) {
         Value read = attributes.get(name);
         MBeanAttributeInfo info = new MBeanAttributeInfo(
@@ -100,7 +100,7 @@ final class Bean implements DynamicMBean {
         return this;
     }
 
-    /** An operation without parameters that does something. */
+    /** Adds an operation that has no parameters and no result. */
     Bean action(String name, Runnable action) {
         return operation(name, "void", () -> {
             action.run();
@@ -108,7 +108,7 @@ final class Bean implements DynamicMBean {
         });
     }
 
-    /** @param type of the answer, as {@link Class#getName} tells it */
+    /** @param type the return type, in the format of {@link Class#getName} */
     Bean operation(String name, String type, Supplier<?> operation) {
         MBeanParameterInfo[] none = {};
         operations.put(
@@ -126,7 +126,7 @@ final class Bean implements DynamicMBean {
         return attribute.value().get();
     }
 
-    /** Those that cannot be told are left out, as the interface demands. */
+    /** Omits the attributes that cannot be read, as the interface requires. */
     @Override
     public AttributeList getAttributes(String[] names) {
         AttributeList values = new AttributeList();
@@ -136,7 +136,7 @@ final class Bean implements DynamicMBean {
                 try {
                     values.add(new Attribute(name, attribute.value().get()));
                 } catch (IllegalStateException unanswered) {
-                    // The server is too busy, or does not serve any more.
+                    // The server is too busy, or is no longer serving.
                 }
             }
         }
@@ -168,7 +168,7 @@ final class Bean implements DynamicMBean {
                 setAttribute(attribute);
                 set.add(new Attribute(attribute.getName(), getAttribute(attribute.getName())));
             } catch (AttributeNotFoundException | InvalidAttributeValueException refused) {
-                // The interface tells that by leaving it out.
+                // The interface reports a failure by omitting the attribute from the result.
             }
         }
         return set;

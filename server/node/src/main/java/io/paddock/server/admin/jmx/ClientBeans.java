@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.management.ObjectName;
 
-/** Creates an MBean on demand for each client connection that has a session. Any thread. */
+/** Creates an MBean on demand for each client connection that has a session. Thread-safe. */
 record ClientBeans(ServerView server) {
 
-    /** @param place below which they stand; it changes with the role of the server */
-    void addTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath place) {
+    /** @param parent the parent path of the MBeans; it changes with the server's role */
+    void addTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath parent) {
         for (ConnectionView connection : server.connections()) {
             if (connection.session() != null) {
                 String session = Zxid.toHex(connection.session().id());
-                beans.put(place.child(host(connection), session).objectName(), () -> bean(connection));
+                beans.put(parent.child(host(connection), session).objectName(), () -> bean(connection));
             }
         }
     }
@@ -52,7 +52,7 @@ record ClientBeans(ServerView server) {
                 .action("resetCounters", () -> server.order(session.id(), SessionAction.RESET_STATISTICS));
     }
 
-    /** It is kept by a clock that counts from somewhere. */
+    /** Converts the time of the last response from the monotonic clock to the wall clock. */
     private static long lastResponseMs(ConnectionView.Session session) {
         long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) - session.lastResponseMs();
         return System.currentTimeMillis() - agoMs;

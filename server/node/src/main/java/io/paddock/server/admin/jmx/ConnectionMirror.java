@@ -16,7 +16,7 @@ import javax.management.ObjectName;
 
 /**
  * Registers the MBeans of connections in an MBean server that {@link OnDemandBuilder} did not create, and keeps them up to date.
- * Such a server exists when an agent asks for it before the main method runs, or when another builder is configured.
+ * Such a server exists when an agent creates it before the main method runs, or when another builder is configured.
  *
  * <p>Owned by its own thread, which runs until the process exits.
  */
@@ -24,20 +24,20 @@ final class ConnectionMirror {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
-    /** With many connections the updates come less often, so that they take at most 5 % of a core. */
+    /** The ratio of pause to work. With many connections the updates are less frequent, so that they use at most 5 % of a core. */
     private static final int PAUSE_TO_WORK = 20;
 
-    private final MBeanServer place;
+    private final MBeanServer mbeanServer;
 
     /** The latest values of each registered connection. Read by the threads of JMX clients. */
     private final Map<ObjectName, Supplier<Bean>> latest = new ConcurrentHashMap<>();
 
-    private ConnectionMirror(MBeanServer place) {
-        this.place = place;
+    private ConnectionMirror(MBeanServer mbeanServer) {
+        this.mbeanServer = mbeanServer;
     }
 
-    static void start(MBeanServer place) {
-        Thread thread = new Thread(new ConnectionMirror(place)::run, "paddock-jmx-connections");
+    static void start(MBeanServer mbeanServer) {
+        Thread thread = new Thread(new ConnectionMirror(mbeanServer)::run, "paddock-jmx-connections");
         thread.setDaemon(true);
         thread.start();
     }
@@ -55,18 +55,18 @@ final class ConnectionMirror {
         Registrations.servers().forEach(server -> now.putAll(server.connections()));
         for (ObjectName name : List.copyOf(latest.keySet())) {
             if (!now.containsKey(name)) {
-                Registrations.attempt(() -> place.unregisterMBean(name));
+                Registrations.attempt(() -> mbeanServer.unregisterMBean(name));
                 latest.remove(name);
             }
         }
         now.forEach((name, bean) -> {
             if (latest.put(name, bean) == null) {
-                Registrations.attempt(() -> place.registerMBean(live(name, bean), name));
+                Registrations.attempt(() -> mbeanServer.registerMBean(live(name, bean), name));
             }
         });
     }
 
-    /** @param first answers a call that is in flight while the connection is unregistered */
+    /** @param first the fallback for a call that is in flight while the connection is being unregistered */
     private Object live(ObjectName name, Supplier<Bean> first) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             try {

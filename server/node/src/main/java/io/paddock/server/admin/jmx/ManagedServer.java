@@ -18,55 +18,58 @@ import javax.management.ObjectName;
 
 /**
  * Exposes a server of this process through JMX, under ZooKeeper's MBean names (operations, section 12). It costs
- * nothing until a JMX client queries it. Any thread.
+ * nothing until a JMX client queries it. Thread-safe.
  */
 public final class ManagedServer implements AutoCloseable {
 
     static final String CLIENTS = "Connections";
     static final String LEARNERS = "Learner_Connections";
 
-    private static final long SEEN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-    private static final long SEEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    private static final long CACHE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+    private static final long CACHE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-    /** A list is kept for so many times what it took to make: a scrape of many connections spends only a small part of its time on new ones. */
-    private static final int SEEN_TO_MAKING = 10;
+    /** The connection list is cached for this multiple of its build time, so a large scrape spends little of its time on rebuilding the list. */
+    private static final int CACHE_TIME_FACTOR = 10;
 
-    /** Among more connections, one that was not seen a moment ago counts as gone: to look at all for each such would take a scrape minutes. */
-    private static final int LOOKED_AGAIN_MAX = 500;
+    /**
+     * Above this many connections, a connection missing from the cache counts as closed. Rebuilding the list on each miss would make a scrape
+     * take minutes.
+     */
+    private static final int REBUILD_ON_MISS_MAX = 500;
 
     private final ServerConfig config;
     private final ServerView server;
-    private final ServerBeans ofServer;
-    private final MemberBeans ofMember;
+    private final ServerBeans serverBeans;
+    private final MemberBeans memberBeans;
     private final ClientBeans clients;
-    /** Set before it is shown. */
+    /** Set before the server is registered. */
     private BeanPath root;
 
-    /** What was told last, while it is fresh; else null. */
-    private final AtomicReference<Map<ObjectName, Supplier<Bean>>> seen = new AtomicReference<>();
+    /** The cached result of {@link #connections}, or null if it has expired. */
+    private final AtomicReference<Map<ObjectName, Supplier<Bean>>> cache = new AtomicReference<>();
 
-    /** @param words reset the same numbers */
+    /** @param words the four-letter commands, which reset the same statistics as JMX */
     public ManagedServer(ServerConfig config, Metrics metrics, FourLetterWords words, ServerView server) {
         this.config = config;
         this.server = server;
         long startMs = System.currentTimeMillis();
-        ofServer = new ServerBeans(config, metrics, words, server, startMs);
-        ofMember = config.ensemble() == null ? null : new MemberBeans(config, metrics, server, startMs);
+        serverBeans = new ServerBeans(config, metrics, words, server, startMs);
+        memberBeans = config.ensemble() == null ? null : new MemberBeans(config, metrics, server, startMs);
         clients = new ClientBeans(server);
     }
 
     /**
-     * Shows it from now on, until it is closed.
+     * Exposes the server through JMX until {@link #close} is called.
      *
-     * @param clientPort that is bound; -1 if there is none
+     * @param clientPort the bound client port; -1 if there is none
      */
     public void show(int clientPort) {
         root = BeanPath.of(
-                ofMember == null ? "StandaloneServer_port" + clientPort : "ReplicatedServer_id" + config.serverId());
+                memberBeans == null ? "StandaloneServer_port" + clientPort : "ReplicatedServer_id" + config.serverId());
         Registrations.add(this);
     }
 
-    /** To be called when the role of the server has changed. Returns at once. */
+    /** Call this when the server's role has changed. Returns at once. */
     public void onRoleChanged() {
         Registrations.refreshSoon();
     }
@@ -76,37 +79,39 @@ public final class ManagedServer implements AutoCloseable {
         Registrations.remove(this);
     }
 
-    /** What is to be registered now, with how it is made. Connections are not. */
+    /** Returns the MBeans that should be registered now, each with its factory. Connections are not included. */
     Map<ObjectName, Supplier<Bean>> beans() {
         Map<ObjectName, Supplier<Bean>> beans = new LinkedHashMap<>();
-        if (ofMember == null) {
-            beans.put(root.objectName(), () -> ofServer.server("ZooKeeperServerBean"));
-            beans.put(root.child("InMemoryDataTree").objectName(), ofServer::tree);
+        if (memberBeans == null) {
+            beans.put(root.objectName(), () -> serverBeans.server("ZooKeeperServerBean"));
+            beans.put(root.child("InMemoryDataTree").objectName(), serverBeans::tree);
             return beans;
         }
-        beans.put(root.objectName(), () -> ofMember.ensemble(root.names().get(0)));
+        beans.put(root.objectName(), () -> memberBeans.ensemble(root.names().get(0)));
         for (Peer peer : server.member().members().peers()) {
             String name = replica(peer.sid());
             beans.put(
                     root.child(name).objectName(),
-                    () -> peer.sid() == config.serverId() ? ofMember.self(name, peer) : ofMember.other(name, peer));
+                    () -> peer.sid() == config.serverId()
+                            ? memberBeans.self(name, peer)
+                            : memberBeans.other(name, peer));
         }
         Mode mode = server.mode();
         if (mode == Mode.NOT_SERVING) {
-            beans.put(self().child("LeaderElection").objectName(), ofMember::election);
+            beans.put(self().child("LeaderElection").objectName(), memberBeans::election);
         } else {
-            beans.put(role(mode).objectName(), () -> ofRole(mode));
-            beans.put(role(mode).child("InMemoryDataTree").objectName(), ofServer::tree);
+            beans.put(role(mode).objectName(), () -> roleBean(mode));
+            beans.put(role(mode).child("InMemoryDataTree").objectName(), serverBeans::tree);
         }
         return beans;
     }
 
-    private Bean ofRole(Mode mode) {
+    private Bean roleBean(Mode mode) {
         return switch (mode) {
-            case LEADER -> ofMember.leading(ofServer.server("quorum.LeaderBean"));
-            case FOLLOWER -> ofMember.following(ofServer.server("quorum.FollowerBean"));
-            case OBSERVER -> ofMember.observing(ofServer.server("ObserverBean"));
-            case READ_ONLY, STANDALONE, NOT_SERVING -> ofServer.server("quorum.ReadOnlyBean");
+            case LEADER -> memberBeans.leading(serverBeans.server("quorum.LeaderBean"));
+            case FOLLOWER -> memberBeans.following(serverBeans.server("quorum.FollowerBean"));
+            case OBSERVER -> memberBeans.observing(serverBeans.server("ObserverBean"));
+            case READ_ONLY, STANDALONE, NOT_SERVING -> serverBeans.server("quorum.ReadOnlyBean");
         };
     }
 
@@ -128,15 +133,21 @@ public final class ManagedServer implements AutoCloseable {
                         });
     }
 
-    /** One of {@link #connections}; null if it is not there. Who asks for one mostly asks for all, one by one: they are kept for a while. */
+    /**
+     * Returns one of the {@link #connections}, or null if it does not exist. Uses the cache, because a JMX client that reads one connection
+     * usually reads all of them, one by one.
+     */
     Supplier<Bean> connection(ObjectName name) {
-        Map<ObjectName, Supplier<Bean>> known = seen.get();
+        Map<ObjectName, Supplier<Bean>> known = cache.get();
         Supplier<Bean> bean = known == null ? null : known.get(name);
-        boolean trusted = known != null && known.size() > LOOKED_AGAIN_MAX;
+        boolean trusted = known != null && known.size() > REBUILD_ON_MISS_MAX;
         return bean != null || trusted ? bean : connections().get(name);
     }
 
-    /** The connections of clients that have a session, and of learners. They come and go: none is registered. */
+    /**
+     * Returns the MBeans of client connections that have a session, and of learner connections. They change often, so they are not
+     * registered here.
+     */
     Map<ObjectName, Supplier<Bean>> connections() {
         long startNanos = System.nanoTime();
         Map<ObjectName, Supplier<Bean>> now = new HashMap<>();
@@ -144,23 +155,23 @@ public final class ManagedServer implements AutoCloseable {
         if (mode != Mode.NOT_SERVING) {
             addConnections(mode, now);
         }
-        long keptNanos =
-                now.isEmpty() ? 0 : Math.min(SEEN_NANOS_MAX, SEEN_TO_MAKING * (System.nanoTime() - startNanos));
-        seen.set(now);
-        WeakReference<Map<ObjectName, Supplier<Bean>>> made =
-                new WeakReference<>(now); // A newer one may replace it long before.
-        CompletableFuture.delayedExecutor(Math.max(SEEN_NANOS_MIN, keptNanos), TimeUnit.NANOSECONDS, Runnable::run)
-                .execute(() -> seen.compareAndSet(made.get(), null));
+        long cacheNanos =
+                now.isEmpty() ? 0 : Math.min(CACHE_NANOS_MAX, CACHE_TIME_FACTOR * (System.nanoTime() - startNanos));
+        cache.set(now);
+        WeakReference<Map<ObjectName, Supplier<Bean>>> built =
+                new WeakReference<>(now); // Weak, because a newer list may replace this one long before it expires.
+        CompletableFuture.delayedExecutor(Math.max(CACHE_NANOS_MIN, cacheNanos), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() -> cache.compareAndSet(built.get(), null));
         return now;
     }
 
-    /** Adds none if the server is too busy to say: who asks for all MBeans of the process gets the others. */
+    /** Adds no connections if the server is too busy to list them, so that a query for all MBeans still returns the other MBeans. */
     private void addConnections(Mode mode, Map<ObjectName, Supplier<Bean>> all) {
-        BeanPath place = ofMember == null ? root : role(mode);
+        BeanPath parent = memberBeans == null ? root : role(mode);
         try {
-            clients.addTo(all, place.child(CLIENTS));
+            clients.addTo(all, parent.child(CLIENTS));
             if (mode == Mode.LEADER || mode == Mode.FOLLOWER) {
-                ofMember.addLearnersTo(all, place.child(LEARNERS));
+                memberBeans.addLearnersTo(all, parent.child(LEARNERS));
             }
         } catch (IllegalStateException busy) {
             all.clear();

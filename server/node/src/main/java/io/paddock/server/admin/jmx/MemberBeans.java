@@ -22,10 +22,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
-/** The MBeans that describe the ensemble and this server's role in it (operations, section 12). Any thread. */
+/** The MBeans that describe the ensemble and this server's role in it (operations, section 12). Thread-safe. */
 final class MemberBeans {
 
-    /** What a follower shows for the limits of an observer master: it has none of these. */
+    /** The value that a follower reports for ZooKeeper's observer master limits, which Paddock does not have. */
     private static final int NO_OBSERVER_MASTER = -1;
 
     private final ServerConfig config;
@@ -53,7 +53,8 @@ final class MemberBeans {
                 })
                 .isFlag("SslQuorum", config.tls()::serversDial)
                 .isFlag("PortUnification", config.tls()::serverUnification)
-                .int64("ObserverElectionDelayMS", () -> 200); // Nobody waits for it here: an observer looks at once.
+                // Has no effect: a Paddock observer looks for a leader at once.
+                .int64("ObserverElectionDelayMS", () -> 200);
     }
 
     private Bean limits(Bean bean) {
@@ -63,14 +64,14 @@ final class MemberBeans {
     private Bean peer(String className, String name, Peer peer) {
         return new Bean(className)
                 .text("Name", () -> name)
-                .text("QuorumAddress", () -> addresses(asItIs(peer), Peer.Address::quorumPort))
-                .text("ElectionAddress", () -> addresses(asItIs(peer), Peer.Address::electionPort))
-                .text("LearnerType", () -> asItIs(peer).voter() ? "PARTICIPANT" : "OBSERVER")
+                .text("QuorumAddress", () -> addresses(current(peer), Peer.Address::quorumPort))
+                .text("ElectionAddress", () -> addresses(current(peer), Peer.Address::electionPort))
+                .text("LearnerType", () -> current(peer).voter() ? "PARTICIPANT" : "OBSERVER")
                 .isFlag("Leader", () -> leads(peer.sid()));
     }
 
-    /** A member may have moved, or may vote since its MBean was made. */
-    private Peer asItIs(Peer peer) {
+    /** Returns the member's current configuration. Its address or role may have changed since its MBean was created. */
+    private Peer current(Peer peer) {
         Peer now = server.member().members().peer(peer.sid());
         return now == null ? peer : now;
     }
@@ -81,9 +82,9 @@ final class MemberBeans {
         return now != null && now.leader() == sid;
     }
 
-    /** Another member. */
+    /** Returns the MBean of another member. */
     Bean other(String name, Peer peer) {
-        return peer("quorum.RemotePeerBean", name, peer).text("ClientAddress", () -> clientAddress(asItIs(peer)));
+        return peer("quorum.RemotePeerBean", name, peer).text("ClientAddress", () -> clientAddress(current(peer)));
     }
 
     private static String clientAddress(Peer peer) {
@@ -91,7 +92,7 @@ final class MemberBeans {
         return client == null ? "" : text(client.host(), client.port());
     }
 
-    /** This server. */
+    /** Returns the MBean of this server. */
     Bean self(String name, Peer peer) {
         return limits(peer("quorum.LocalPeerBean", name, peer))
                 .text("ClientAddress", () -> ownClientAddress(peer))
@@ -121,7 +122,7 @@ final class MemberBeans {
     }
 
     private String ownClientAddress(Peer peer) {
-        Peer self = asItIs(peer);
+        Peer self = current(peer);
         if (self.client() != null) {
             return clientAddress(self);
         }
@@ -135,7 +136,7 @@ final class MemberBeans {
                 .time("StartTime", () -> startMs);
     }
 
-    /** Adds what only a leader tells. */
+    /** Adds the attributes and operations that only a leader has. */
     Bean leading(Bean bean) {
         return syncs(
                         bean,
@@ -153,7 +154,7 @@ final class MemberBeans {
 
     private int proposals(Metric size) {
         Number value = metrics.gaugeNow(size);
-        return value == null ? -1 : value.intValue(); // It leads no more.
+        return value == null ? -1 : value.intValue(); // Null if this server is no longer the leader.
     }
 
     private int tick() {
@@ -161,7 +162,7 @@ final class MemberBeans {
                 (metrics.gaugeNow(Metric.UPTIME).longValue() / config.sessions().tickMs());
     }
 
-    /** One line for each connected follower. As in ZooKeeper, observers are not listed. */
+    /** Returns one line for each connected follower. As in ZooKeeper, observers are not listed. */
     private String followers(Predicate<EnsembleView.Member> which) {
         EnsembleView now = server.member().ensemble();
         List<EnsembleView.Member> members = now == null ? List.of() : now.members();
@@ -175,7 +176,7 @@ final class MemberBeans {
         return lines.toString();
     }
 
-    /** ZooKeeper's line, followed by the server id and the lag. */
+    /** Returns the line in ZooKeeper's format, followed by the server id and the lag. */
     private String followerLine(EnsembleView.Member member, LearnerView connection) {
         InetSocketAddress remote = connection.remote();
         return "LearnerHandler Socket[addr=/" + remote.getAddress().getHostAddress() + ",port=" + remote.getPort()
@@ -186,18 +187,18 @@ final class MemberBeans {
                 + member.behind() + " transactions behind\n";
     }
 
-    /** Adds the connections of those who follow or observe this server. */
-    void addLearnersTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath place) {
+    /** Adds the connections of this server's followers and observers. */
+    void addLearnersTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath parent) {
         server.member().learners().forEach((sid, remote) -> {
             String address = text(remote.getAddress().getHostAddress(), remote.getPort());
             beans.put(
-                    place.child(address, "id:" + sid).objectName(),
+                    parent.child(address, "id:" + sid).objectName(),
                     () -> new Bean("quorum.LearnerHandlerBean")
                             .action("terminateConnection", () -> server.member().endLearner(sid)));
         });
     }
 
-    /** Adds what only a follower tells. */
+    /** Adds the attributes that only a follower has. */
     Bean following(Bean bean) {
         return syncs(learning(bean), NO_OBSERVER_MASTER, NO_OBSERVER_MASTER)
                 .text("LastQueuedZxid", () -> Zxid.toHex(server.status().lastZxid()))
@@ -205,7 +206,7 @@ final class MemberBeans {
                 .int32("ObserverMasterPacketSizeLimit", () -> NO_OBSERVER_MASTER);
     }
 
-    /** Adds what only an observer tells. */
+    /** Adds the attributes that only an observer has. */
     Bean observing(Bean bean) {
         return learning(bean)
                 .text("LearnerMaster", this::masterAddress)
@@ -214,12 +215,12 @@ final class MemberBeans {
 
     private void observeThrough(Object wanted) {
         for (Peer peer : server.member().members().peers()) {
-            boolean meant = Long.toString(peer.sid()).equals(wanted)
+            boolean matches = Long.toString(peer.sid()).equals(wanted)
                     || peer.addresses().stream()
                             .anyMatch(at -> at.host().equals(wanted)
                                     || text(at.host(), ensemble.observers().masterPort())
                                             .equals(wanted));
-            if (meant && server.member().tryObserveThrough(peer.sid())) {
+            if (matches && server.member().tryObserveThrough(peer.sid())) {
                 return;
             }
         }
@@ -246,7 +247,7 @@ final class MemberBeans {
                         : ensemble.observers().masterPort());
     }
 
-    /** How many observers are brought up to date at a time. */
+    /** Adds the limits on how many observers are synchronized concurrently. */
     private static Bean syncs(Bean bean, int snapshots, int differences) {
         return bean.int32("MaxConcurrentSnapSyncs", () -> snapshots).int32("MaxConcurrentDiffSyncs", () -> differences);
     }

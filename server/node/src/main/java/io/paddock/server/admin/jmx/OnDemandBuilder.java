@@ -11,13 +11,13 @@ import javax.management.MBeanServerDelegate;
  */
 public final class OnDemandBuilder extends MBeanServerBuilder {
 
-    /** Of the virtual machine: the class that it calls for this. */
+    /** The system property that names the JVM's MBean server builder. */
     private static final String PROPERTY = "javax.management.builder.initial";
 
-    /** The thread that starts the one in which the virtual machine lets tools in. */
+    /** The name of the thread that starts the JVM's attach listener, through which tools connect. */
     private static final String PARENT_OF_AGENTS = "Signal Dispatcher";
 
-    /** Has the virtual machine call it, unless somebody has chosen another one. For a process that is a server and nothing else. */
+    /** Makes this class the JVM's builder, unless another builder is configured. Call this only in a process that runs nothing but a server. */
     public static void install() {
         Registrations.mirrorConnections();
         String builder = System.getProperty(PROPERTY);
@@ -32,18 +32,21 @@ public final class OnDemandBuilder extends MBeanServerBuilder {
         int count = group.enumerate(threads, false);
         for (int i = 0; i < count; i++) {
             if (threads[i].getName().equals(PARENT_OF_AGENTS)) {
-                // The class is looked for by the loader of the thread that asks. Without it no tool would get in any
-                // more.
+                // The JVM loads the builder with the calling thread's context class loader, which the attach listener
+                // inherits. Without this, no tool could attach.
                 threads[i].setContextClassLoader(OnDemandBuilder.class.getClassLoader());
                 System.setProperty(PROPERTY, OnDemandBuilder.class.getName());
                 return;
             }
         }
-        makeNow();
+        createNow();
     }
 
-    /** With {@code -Xrs}, or in another make of Java, tools come in by a thread that could not find this class. */
-    private static void makeNow() {
+    /**
+     * Creates the MBean server now. With {@code -Xrs}, or on another JVM implementation, tools attach on a thread that cannot load this
+     * class.
+     */
+    private static void createNow() {
         System.setProperty(PROPERTY, OnDemandBuilder.class.getName());
         try {
             ManagementFactory.getPlatformMBeanServer();

@@ -21,13 +21,13 @@ import javax.management.ObjectName;
 /**
  * An MBean server that also shows the MBeans of connections without registering them, because there can be tens of
  * thousands. Those MBeans exist only during a call that concerns them. They are put into a temporary MBean server for
- * that call, so each method treats them like any other MBean. Any thread.
+ * that call, so each method treats them like any other MBean. Thread-safe.
  */
 final class OnDemandServer implements InvocationHandler {
 
     private static final Set<String> QUERIES = Set.of("queryNames", "queryMBeans");
     private static final List<String> CONNECTIONS = Arrays.asList(ManagedServer.CLIENTS, ManagedServer.LEARNERS);
-    /** How many names an MBean of a connection has: of a server that is alone, and of a member. */
+    /** The number of key properties in the name of a connection's MBean: 4 on a standalone server, and 6 on an ensemble member. */
     private static final Set<Integer> DEPTHS = Set.of(4, 6);
 
     private final MBeanServer registered;
@@ -51,16 +51,16 @@ final class OnDemandServer implements InvocationHandler {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (!used.getAndSet(true)) {
-            Registrations.refresh(); // Those who were there before it are not registered yet.
+            Registrations.refresh(); // Servers that started before this MBean server are not registered yet.
         }
-        ObjectName about =
+        ObjectName target =
                 arguments != null && arguments.length > 0 && arguments[0] instanceof ObjectName name ? name : null;
         try {
             if (QUERIES.contains(method.getName())) {
                 Object found = method.invoke(registered, arguments);
-                return mayMeanConnections(about) ? withConnections((Set<?>) found, about, method, arguments) : found;
+                return mayMatchConnections(target) ? withConnections((Set<?>) found, target, method, arguments) : found;
             }
-            return method.invoke(isConnection(about) ? stage(about) : registered, arguments);
+            return method.invoke(isConnection(target) ? stage(target) : registered, arguments);
         } catch (InvocationTargetException thrown) {
             throw thrown.getCause();
         }
@@ -79,8 +79,8 @@ final class OnDemandServer implements InvocationHandler {
                 && Stream.of("name1", "name3").map(name::getKeyProperty).anyMatch(CONNECTIONS::contains);
     }
 
-    /** Most questions do not: their servers need not be asked who is connected. */
-    private static boolean mayMeanConnections(ObjectName pattern) {
+    /** Whether the pattern can match a connection's MBean. Most queries cannot, which saves listing the connections. */
+    private static boolean mayMatchConnections(ObjectName pattern) {
         if (pattern == null) {
             return true;
         }
@@ -90,26 +90,30 @@ final class OnDemandServer implements InvocationHandler {
                 && (pattern.isPropertyListPattern() || DEPTHS.contains(properties.size()));
     }
 
-    /** @param wanted one, or a pattern, or null for all. The stage has its own delegate, too, as each MBean server has */
+    /**
+     * Returns a temporary MBean server with the matching connections. Like every MBean server, it also contains its own delegate MBean.
+     *
+     * @param wanted a name, a pattern, or null for all connections
+     */
     private static MBeanServer stage(ObjectName wanted) throws JMException {
         MBeanServer stage = new MBeanServerBuilder().newMBeanServer(BeanPath.DOMAIN, null, new MBeanServerDelegate());
         for (ManagedServer server : Registrations.servers()) {
             if (wanted != null && !wanted.isPattern()) {
-                show(stage, wanted, server.connection(wanted));
+                register(stage, wanted, server.connection(wanted));
                 continue;
             }
             for (Map.Entry<ObjectName, Supplier<Bean>> connection :
                     server.connections().entrySet()) {
                 if (wanted == null || wanted.apply(connection.getKey())) {
-                    show(stage, connection.getKey(), connection.getValue());
+                    register(stage, connection.getKey(), connection.getValue());
                 }
             }
         }
         return stage;
     }
 
-    /** @param connection null if there is none by that name */
-    private static void show(MBeanServer stage, ObjectName name, Supplier<Bean> connection) throws JMException {
+    /** @param connection null if no connection has that name */
+    private static void register(MBeanServer stage, ObjectName name, Supplier<Bean> connection) throws JMException {
         if (connection != null && !stage.isRegistered(name)) {
             stage.registerMBean(connection.get(), name);
         }

@@ -14,19 +14,18 @@ import javax.management.ObjectName;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers the servers of this process with its MBean servers, whichever was created first. This class does nothing
- * until an MBean server exists. It never creates one, because that would cost each start more than all other JMX work.
+ * Registers the Paddock servers of this process with its MBean servers, in whichever order they are created. This class does nothing until
+ * an MBean server exists. It never creates one, because that would slow down each start more than all other JMX work.
  *
- * <p>If two servers have the same name, JMX shows the first one, and shows the second after the first has stopped. Any
- * thread.
+ * <p>If two servers have the same name, JMX shows the first one, and shows the second after the first has stopped. Thread-safe.
  */
 final class Registrations {
 
     private static final List<ManagedServer> SERVERS = new ArrayList<>();
-    /** By MBean server: what is registered there, and whose it is. */
+    /** For each MBean server, the registered names and the Paddock server that owns each name. */
     private static final Map<MBeanServer, Map<ObjectName, ManagedServer>> REGISTERED = new WeakHashMap<>();
 
-    /** False in an application that embeds the server: it must not be left with a thread that never ends. */
+    /** False in an application that embeds the server, because the mirror's thread never exits. */
     private static boolean mirrorsConnections;
 
     private Registrations() {}
@@ -50,7 +49,7 @@ final class Registrations {
         return List.copyOf(SERVERS);
     }
 
-    /** For threads that have no time: what is registered is compared by another one. */
+    /** Runs {@link #refresh} on a new thread, for callers that must not block. */
     static void refreshSoon() {
         if (!MBeanServerFactory.findMBeanServer(null).isEmpty()) {
             Thread thread = new Thread(Registrations::refresh, "paddock-jmx");
@@ -59,10 +58,10 @@ final class Registrations {
         }
     }
 
-    /** Registers what is missing, and takes away what is not so any more. */
+    /** Registers the missing MBeans, and unregisters the obsolete ones. */
     static synchronized void refresh() {
-        List<MBeanServer> places = MBeanServerFactory.findMBeanServer(null);
-        if (places.isEmpty()) {
+        List<MBeanServer> mbeanServers = MBeanServerFactory.findMBeanServer(null);
+        if (mbeanServers.isEmpty()) {
             return;
         }
         Map<ObjectName, ManagedServer> owners = new LinkedHashMap<>();
@@ -74,21 +73,23 @@ final class Registrations {
                 }
             });
         }
-        for (MBeanServer place : places) {
-            if (mirrorsConnections && !REGISTERED.containsKey(place) && !OnDemandServer.is(place)) {
-                ConnectionMirror.start(place);
+        for (MBeanServer mbeanServer : mbeanServers) {
+            if (mirrorsConnections && !REGISTERED.containsKey(mbeanServer) && !OnDemandServer.is(mbeanServer)) {
+                ConnectionMirror.start(mbeanServer);
             }
-            Map<ObjectName, ManagedServer> there = REGISTERED.computeIfAbsent(place, first -> new HashMap<>());
-            for (ObjectName name : List.copyOf(there.keySet())) {
-                if (owners.get(name) != there.get(name)) {
-                    there.remove(name);
-                    attempt(() -> place.unregisterMBean(name));
+            Map<ObjectName, ManagedServer> registered =
+                    REGISTERED.computeIfAbsent(mbeanServer, first -> new HashMap<>());
+            for (ObjectName name : List.copyOf(registered.keySet())) {
+                if (owners.get(name) != registered.get(name)) {
+                    registered.remove(name);
+                    attempt(() -> mbeanServer.unregisterMBean(name));
                 }
             }
             owners.forEach((name, server) -> {
-                if (!there.containsKey(name)
-                        && attempt(() -> place.registerMBean(beans.get(name).get(), name))) {
-                    there.put(name, server);
+                if (!registered.containsKey(name)
+                        && attempt(
+                                () -> mbeanServer.registerMBean(beans.get(name).get(), name))) {
+                    registered.put(name, server);
                 }
             });
         }
@@ -98,13 +99,13 @@ final class Registrations {
         void apply() throws JMException;
     }
 
-    /** Nobody is served worse for an MBean that is missing, or there too long. */
+    /** Applies a change, and returns false if it fails. A failure is only logged, because a missing or stale MBean does not affect clients. */
     static boolean attempt(Change change) {
         try {
             change.apply();
             return true;
         } catch (JMException refused) {
-            // Not a constant: an agent may come before the server has set up its log.
+            // The logger is not a constant, because an agent may load this class before the server has set up logging.
             LoggerFactory.getLogger(Registrations.class)
                     .info("Cannot register or unregister an MBean: {}", refused.toString());
             return false;

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The MBeans that every serving server has, whether standalone or in any role of an ensemble (operations, section 12).
- * Any thread.
+ * Thread-safe.
  */
 final class ServerBeans {
 
@@ -74,7 +74,7 @@ final class ServerBeans {
                         () -> gauge(Metric.EPHEMERALS_COUNT).intValue());
     }
 
-    /** @param className as for {@link Bean#Bean}; a role adds what only it has */
+    /** Returns the attributes and operations that all roles share. For {@code className}, see {@link Bean#Bean}. */
     Bean server(String className) {
         Bean bean = new Bean(className);
         addConfiguration(bean);
@@ -85,7 +85,7 @@ final class ServerBeans {
                 .action("resetLatency", () -> metrics.reset(Metric.LATENCY))
                 .action(
                         "resetMaxLatency",
-                        () -> metrics.reset(Metric.LATENCY)); // Least and average begin anew with it.
+                        () -> metrics.reset(Metric.LATENCY)); // This also resets the minimum and the average.
     }
 
     private void addConfiguration(Bean bean) {
@@ -157,8 +157,8 @@ final class ServerBeans {
     }
 
     /**
-     * Settings of queues and caches that this server does not have, as the original shows them where nobody has set them:
-     * programs that read them all find them.
+     * Adds the settings of ZooKeeper's queues and caches that Paddock does not have. They show ZooKeeper's defaults, so that programs that
+     * read every attribute still find them.
      */
     private void addWithoutEffect(Bean bean) {
         boolean member = config.ensemble() != null;
