@@ -25,9 +25,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
-/** The admin command {@code access}, which blocks. A wrong parameter is an {@link IllegalArgumentException} with a message for the user. */
+/**
+ * Runs the admin command {@code access}, and may block. An invalid parameter causes an {@link IllegalArgumentException} with a message for
+ * the user.
+ */
 public final class AccessCommand {
-    private static final int PATHS_PER_QUESTION = 256;
+    private static final int PATHS_PER_QUERY = 256;
     private static final int ZNODES_MAX = 100_000;
 
     private AccessCommand() {}
@@ -66,7 +69,7 @@ public final class AccessCommand {
         return fields;
     }
 
-    /** Adds what {@code paddock access} needs to draft a policy, and to judge whether the applications can start under it. */
+    /** Adds the data that {@code paddock access} needs to draft a policy, and to check whether the applications can start under it. */
     private static void addDetails(
             PolicyView view, List<PolicyGuard.Report> reports, boolean used, Map<String, Object> fields) {
         fields.put("now", System.currentTimeMillis());
@@ -115,13 +118,13 @@ public final class AccessCommand {
                 .sorted(Comparator.comparingInt(Path::length))
                 .toList();
         Set<ZnodeFacts> found = new LinkedHashSet<>();
-        for (int from = 0; from < all.size() && found.size() < ZNODES_MAX; from += PATHS_PER_QUESTION) {
-            found.addAll(source.znodes(all.subList(from, Math.min(all.size(), from + PATHS_PER_QUESTION))));
+        for (int from = 0; from < all.size() && found.size() < ZNODES_MAX; from += PATHS_PER_QUERY) {
+            found.addAll(source.znodes(all.subList(from, Math.min(all.size(), from + PATHS_PER_QUERY))));
         }
         return found;
     }
 
-    /** A client can have connections on several event loops. */
+    /** Merges the tables by client, because a client can have connections on several event loops. */
     private static List<Map<String, Object>> clients(List<Observations.Table> tables) {
         Comparator<Observations.Row> byPath =
                 Comparator.comparing(Observations.Row::path).thenComparing(Observations.Row::below);
@@ -171,9 +174,9 @@ public final class AccessCommand {
                 znode.openAcl());
     }
 
-    /** Decides as in enforce mode, and without the ACLs. */
+    /** Evaluates one request as enforce mode would, ignoring the ACLs, and adds the reason for the decision. */
     private static void explain(PolicyView view, Map<String, List<String>> parameters, Map<String, Object> fields) {
-        List<AuthId> who = parameters.getOrDefault("identity", List.of()).stream()
+        List<AuthId> clientIdentities = parameters.getOrDefault("identity", List.of()).stream()
                 .flatMap(text -> identities(view, text))
                 .filter(identity -> !view.policy().neverMatches(identity))
                 .toList();
@@ -185,10 +188,11 @@ public final class AccessCommand {
         require(path.isValid(), "The parameter path is not a znode path: " + path.problem());
 
         Policy policy = view.policy();
-        Grants grants = policy.grantsOf(who);
-        List<Policy.Rule> rules = policy.rulesFor(who, action, path);
-        boolean hasAddress = who.stream().anyMatch(identity -> identity.scheme().equals("ip"));
-        boolean admitted = policy.admits(who) || (!hasAddress && action != Action.CONNECT);
+        Grants grants = policy.grantsOf(clientIdentities);
+        List<Policy.Rule> rules = policy.rulesFor(clientIdentities, action, path);
+        boolean hasAddress =
+                clientIdentities.stream().anyMatch(identity -> identity.scheme().equals("ip"));
+        boolean admitted = policy.admits(clientIdentities) || (!hasAddress && action != Action.CONNECT);
         boolean allowed = admitted && (action == Action.CONNECT || grants.allows(action, path));
         String reason;
         if (!admitted || action == Action.CONNECT) {
@@ -211,7 +215,10 @@ public final class AccessCommand {
                         .toList());
     }
 
-    /** A digest user without a hash stands for that user with the right password, and any spelling of a subject for its certificate. */
+    /**
+     * Parses an identity. A digest user without a hash means that user with the correct password. An X.509 subject may use any valid
+     * spelling.
+     */
     private static Stream<AuthId> identities(PolicyView view, String text) {
         String[] parts = text.split(":", 2);
         require(parts.length == 2, "The parameter identity must have the form SCHEME:ID, such as ip:10.0.0.5");
@@ -221,17 +228,17 @@ public final class AccessCommand {
         require(
                 !parts[0].equals("ip") || NetUtil.createByteArrayFromIpAddressString(parts[1]) != null,
                 "An identity of the scheme ip must be one IP address");
-        Predicate<AuthId> isMeant = known -> known.equals(given)
+        Predicate<AuthId> matchesGiven = known -> known.equals(given)
                 || (parts[0].equals("digest")
                         && known.scheme().equals("digest")
                         && known.id().startsWith(parts[1] + ":"));
-        return view.superUsers().stream().anyMatch(isMeant)
+        return view.superUsers().stream().anyMatch(matchesGiven)
                 ? Stream.of(Identities.SUPER)
                 : Stream.concat(
                         Stream.of(given),
                         view.policy().rules().stream()
                                 .map(Policy.Rule::identity)
-                                .filter(isMeant)
+                                .filter(matchesGiven)
                                 .distinct());
     }
 

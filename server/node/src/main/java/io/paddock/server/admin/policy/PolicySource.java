@@ -8,16 +8,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** What the command {@code access} asks the server's threads. Every method waits for them. */
+/** The queries that the command {@code access} sends to the server's threads. Every method blocks until those threads respond. */
 public interface PolicySource {
     /** Returns one report for each event loop. */
     List<PolicyGuard.Report> reports();
 
-    /** Returns the connected clients that the policy only observes, by their session IDs. */
+    /** Returns the connected clients that the policy only audits, by session ID. */
     Map<Long, Subject> auditedSessions();
 
     Map<Long, ? extends Collection<String>> ephemerals();
 
-    /** See {@link ZnodeFacts#around}. Writes wait meanwhile, so ask for few paths at a time. */
+    /** See {@link ZnodeFacts#around}. Writes are blocked during the call, so request only a few paths at a time. */
     List<ZnodeFacts> znodes(List<Path> paths);
 }

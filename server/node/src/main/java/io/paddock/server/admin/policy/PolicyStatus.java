@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /**
  * The access policy that a server uses, as one line of {@code peer}.
  *
- * @param reloadFailed the file has changed and cannot be used, so the server keeps this policy
+ * @param reloadFailed true if the file has changed and cannot be used, so the server keeps this policy
  */
 public record PolicyStatus(boolean enforced, String fingerprint, boolean reloadFailed) {
     private static final Pattern LINE =

@@ -10,9 +10,9 @@ import java.util.function.Supplier;
  * A server's access policy at one moment.
  *
  * @param reloadError why the file cannot be used now, or null
- * @param startedMs when the mode or the audited identities last changed, by the wall clock; only an audit observes use
+ * @param startedMs the wall-clock time when the mode or the audited identities last changed; usage is recorded only during an audit
  * @param changedMs when the grants or networks last changed, which clears the observed refusals
- * @param reports waits for the event loops
+ * @param reports supplies one report per event loop, and blocks until the loops respond
  */
 public record PolicyView(
         Policy policy,
