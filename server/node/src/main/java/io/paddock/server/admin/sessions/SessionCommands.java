@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the two commands, which blocks. A wrong parameter is an {@link IllegalArgumentException} with a message for the user.
+ * Runs the commands {@code session_journal} and {@code sessions}. The methods block. An invalid parameter causes an
+ * {@link IllegalArgumentException} with a message for the user.
  */
 public final class SessionCommands {
 

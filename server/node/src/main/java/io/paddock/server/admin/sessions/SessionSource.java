@@ -5,12 +5,12 @@ import io.paddock.server.journal.Excerpt;
 import java.util.Set;
 
 /**
- * What one server knows about sessions, also while it has no leader. The methods wait for the disk and for other threads, and throw {@link
- * IllegalStateException} if the server is too busy. Any thread.
+ * One server's information about sessions, which is available even while the server has no leader. The methods wait for the disk and for
+ * other threads, and throw {@link IllegalStateException} if the server is too busy. Thread-safe.
  */
 public interface SessionSource {
 
-    /** A search for one session includes the server's own events. */
+    /** Returns the journal events of these sessions. For a single session, the result also includes the server's own events. */
     Excerpt excerpt(Set<Long> sessions);
 
     /** Returns the connected sessions, the busiest first. */
