@@ -14,7 +14,7 @@ import io.paddock.server.zab.history.HistoryReport;
  * @param members null if the server has not listed them
  * @param view null unless this is a Paddock server with a quorum; only the leader reports the number of voters
  * @param history null for a standalone server, ZooKeeper, and Paddock up to 1.0.0
- * @param hearsSecondEnsemble members with other data have recently told this server that they have a quorum
+ * @param hearsSecondEnsemble true if members with different data have recently reported to this server that they have a quorum
  * @param commandPath the AdminServer's {@code admin.commandURL}, or null for the default
  * @param policy null if the server reports no access policy
  * @param secret null if the server reports no session secret

@@ -3,12 +3,12 @@ package io.paddock.server.admin.status;
 import io.paddock.server.admin.Mode;
 
 /**
- * What a server says about itself. All fields but the last come from {@code srvr}, which both products always allow. A number is {@link #UNKNOWN}
- * if the server has not reported it.
+ * The status that a server reports about itself. All fields but the last come from {@code srvr}, which both Paddock and ZooKeeper always
+ * allow. A number is {@link #UNKNOWN} if the server has not reported it.
  *
- * @param isRunning a server has responded, even if it is not serving
+ * @param isRunning true if the server has responded, even if it is not serving
  * @param reason why a Paddock server is not serving; otherwise empty
- * @param isPaddock send {@code peer} and {@code used} only if this is true: ZooKeeper takes an unknown command for a length
+ * @param isPaddock send {@code peer} and {@code used} only if this is true, because ZooKeeper reads an unknown command as a packet length
  * @param version such as {@code 3.9.5}, or null; Paddock reports the ZooKeeper version that it matches
  * @param zxid the last applied zxid
  */
@@ -24,10 +24,10 @@ public record ServerStatus(
         long packetsReceived,
         PeerReport peer) {
 
-    /** No server can have this ID either. */
+    /** Marks a number that was not reported. It is not a valid server ID either. */
     public static final long UNKNOWN = -1;
 
-    /** No server has responded. */
+    /** The status of a server that has not responded. */
     public static final ServerStatus NONE = new ServerStatus(
             false, Mode.NOT_SERVING, "", false, null, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, PeerReport.NONE);
 

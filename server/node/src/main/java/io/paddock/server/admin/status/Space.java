@@ -9,7 +9,7 @@ import java.util.Objects;
 /**
  * A server's use of memory and disks.
  *
- * @param restriction the server's sentence on writes that fail for lack of space; null if none do
+ * @param restriction the server's sentence that says which writes fail for lack of space; null if no writes fail
  * @param shortage the cause of the restriction; null without one
  */
 public record Space(List<Resource> resources, String restriction, Shortage shortage) {
@@ -35,7 +35,7 @@ public record Space(List<Resource> resources, String restriction, Shortage short
         }
     }
 
-    /** ZooKeeper reports only the size of the paths and the data. A negative size is unknown. */
+    /** Returns the usage of a ZooKeeper server, which reports only the size of the paths and the data. A negative size means unknown. */
     public static Space ofTree(long bytes) {
         Resource tree = new Resource(Kind.TREE, "", SizeText.of(bytes), null, bytes, null, false);
         return bytes < 0 ? NONE : new Space(List.of(tree), null, null);

@@ -49,7 +49,7 @@ public final class StatusParser {
 
     private StatusParser() {}
 
-    /** The result is not {@linkplain ServerStatus#isRunning running} if the text is no server's. */
+    /** Parses the response to {@code srvr}. The result is not {@linkplain ServerStatus#isRunning running} if the text is not such a response. */
     public static ServerStatus srvr(String text) {
         Mode mode = mode(find("Mode: (\\S+)", text));
         boolean isWaiting = mode == Mode.NOT_SERVING && text.contains("not currently serving");
@@ -67,7 +67,7 @@ public final class StatusParser {
                 PeerReport.NONE);
     }
 
-    /** Reads the JSON fields of the AdminServer's {@code server_stats}, which are only an error while the server is not serving. */
+    /** Reads the JSON fields of the AdminServer's {@code server_stats}. While the server is not serving, they contain only an error. */
     public static ServerStatus serverStats(Map<String, Object> response) {
         if (response.get("error") instanceof String error) {
             return srvr(error);
@@ -123,7 +123,7 @@ public final class StatusParser {
                 List.copyOf(resources), restriction, restriction == null ? null : shortage(restriction, resources));
     }
 
-    /** For a server's text that a command prints. */
+    /** Removes {@link #UNSAFE_ADVICE} from a server's text, before a command prints that text. */
     public static String withoutUnsafeAdvice(String text) {
         return UNSAFE_ADVICE.matcher(text).replaceAll("");
     }
@@ -158,7 +158,7 @@ public final class StatusParser {
         return number("zk_" + name + "\t", mntr);
     }
 
-    /** Returns {@link ServerStatus#UNKNOWN} for null, and for any other text that is no 64-bit number. */
+    /** Parses a number. Returns {@link ServerStatus#UNKNOWN} for null, and for any text that is not a 64-bit number. */
     public static long number(String text) {
         try {
             return Long.parseLong(text);
@@ -248,7 +248,7 @@ public final class StatusParser {
         };
     }
 
-    /** If another release's sentence is unknown, the size of the tree decides. */
+    /** Looks up the cause by its sentence. If another release sends an unknown sentence, the cause is guessed from the size of the tree. */
     private static Shortage shortage(String restriction, List<Resource> resources) {
         boolean isTreeLarge = resources.stream()
                 .anyMatch(each -> each.kind() == Space.Kind.TREE

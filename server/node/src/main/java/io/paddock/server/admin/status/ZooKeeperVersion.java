@@ -3,7 +3,7 @@ package io.paddock.server.admin.status;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A release of ZooKeeper. The facts are those of docs/start/migrate.md. */
+/** A release of ZooKeeper. The version thresholds match docs/start/migrate.md. */
 public record ZooKeeperVersion(int major, int minor, int patch) {
 
     private static final Comparator<ZooKeeperVersion> ORDER = Comparator.comparingInt(ZooKeeperVersion::major)
@@ -15,7 +15,7 @@ public record ZooKeeperVersion(int major, int minor, int patch) {
         return new ZooKeeperVersion(parts[0], parts[1], parts[2]);
     }
 
-    /** Whether a server can tell its ensemble's members. */
+    /** Whether a server of this release can report its ensemble's members. */
     public boolean revealsMembers() {
         return !isBefore3(5, 0);
     }
