@@ -7,12 +7,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Counts the failures that an ensemble survives, whichever servers fail. Only the ensemble's own rule decides what a quorum is. */
+/** Counts how many server failures an ensemble survives in the worst case. The ensemble's own quorum rule decides what a quorum is. */
 final class FaultTolerance {
 
     private FaultTolerance() {}
 
-    /** Returns -1 if the active servers are no quorum. */
+    /** Returns the number of tolerated failures, or -1 if the active servers are not a quorum. */
     static int of(Ensemble ensemble, Set<Long> active) {
         if (ensemble.groups().isEmpty()) {
             return fewestFailures(ensemble, active).size() - 1;
@@ -25,7 +25,7 @@ final class FaultTolerance {
         return failUntilLost(ensemble, active, byGroup).size() - 1;
     }
 
-    /** For a majority or a single group, where the heaviest voters are the worst to lose. */
+    /** Returns the fewest voters whose failure breaks a majority or a single group. The voters with the highest weight are failed first. */
     private static List<Long> fewestFailures(Ensemble ensemble, Set<Long> active) {
         List<List<Long>> heaviestFirst = ensemble.voters().stream()
                 .filter(active::contains)

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * How far servers are behind the leader. The leader is asked first, so the time between two queries never looks like lag.
+ * How far servers are behind the leader. The leader is queried first, so the time between two queries never looks like lag.
  *
  * @param <S> the caller's type for a server with its response
  * @param goal the leader's zxid
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  */
 public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
 
-    /** Returns a new response of each server. */
+    /** Queries the servers again, and returns their new responses. */
     public interface Query<S> {
         List<S> ask(List<S> servers) throws InterruptedException;
     }
@@ -27,9 +27,9 @@ public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
     private static final long POLL_MS = 100;
 
     /**
-     * Ignores the servers that are neither followers nor observers.
+     * Measures the lag. Ignores the servers that are neither followers nor observers.
      *
-     * @param leader its response, which has just arrived
+     * @param leader the leader's response, which must have just arrived
      */
     public static <S> Lag<S> measure(S leader, List<S> servers, Function<S, ServerStatus> report, Query<S> askAgain)
             throws InterruptedException {
@@ -47,12 +47,12 @@ public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
         return new Lag<>(leader, goal, learners, behind);
     }
 
-    /** Returns the number of transactions between a zxid and the leader's. Those of earlier epochs cannot be counted. */
+    /** Returns the number of transactions between a zxid and the leader's zxid. Transactions of earlier epochs cannot be counted. */
     public long of(long zxid) {
         return isGoal(goal) && zxid < goal ? Zxid.distance(zxid, goal) : 0;
     }
 
-    /** A new leader reports a zxid that no transaction has. */
+    /** Whether learners can reach this zxid. A new leader reports a zxid with counter 0, which no transaction has. */
     private static boolean isGoal(long leaderZxid) {
         return leaderZxid >= 0 && Zxid.counter(leaderZxid) != 0;
     }

@@ -51,7 +51,7 @@ public final class MemberComparison {
                     "The servers list different voters: " + voters
                             + ". Only the leader's list counts. If you are changing the server.N lines, finish the rolling restart, the leader last.");
         }
-        // An observer master does not tell its observers who leads, so they can name the previous leader.
+        // An observer master does not report leader changes to its observers, so they can name the previous leader.
         String leaders = differences(
                 members,
                 peer -> peer.view() == null
@@ -89,7 +89,7 @@ public final class MemberComparison {
                         .collect(Collectors.joining("; "));
     }
 
-    /** Leaves out the members whose key is null. */
+    /** Groups the members by key, and omits those whose key is null. */
     private static <K> Map<K, List<SurveyedServer>> group(
             List<? extends SurveyedServer> members, Function<SurveyedServer, K> key) {
         return members.stream()

@@ -15,16 +15,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** How a query of a client port has ended, and what helps then. */
+/** The outcome of a query to a client port, with the remedy for each kind of failure. */
 public enum Outcome {
     RESPONDED(""),
     OTHER_PROGRAM("Check that this is the server's client port."),
     UNKNOWN_HOST("Correct the name, or pass an address that this machine can resolve with --server."),
     NO_ROUTE("Check that its host is up, and check the network and the firewall."),
     REFUSED("Start the server if it is stopped. Otherwise check the port, its clientPortAddress and the firewall."),
-    /** The time ran out, and no connection is known to have been established. */
+    /** The query timed out, and no connection is known to have been established. */
     TIMED_OUT("Check that its host is up, and check DNS, the network and the firewall."),
-    /** The time ran out after the host had accepted the connection. A kernel does that even for a process that is busy. */
+    /** The query timed out after the host had accepted the connection. The kernel accepts connections even for a process that is busy. */
     SILENT("The port is open, so the server may be overloaded or frozen. Check its host and its log."
             + " A secureClientPort of ZooKeeper is also silent without --client-configuration."),
     CLOSED("Search the server's log for \"Too many connections\", and check maxClientCnxns and maxCnxns."
@@ -53,7 +53,7 @@ public enum Outcome {
      * Returns a sentence that says why the server is not serving.
      *
      * @param address null if the query went to an AdminServer
-     * @param failure null if the connection has ended normally
+     * @param failure null if the connection closed normally
      */
     public String problem(String address, IOException failure) {
         return switch (this) {
@@ -70,7 +70,7 @@ public enum Outcome {
         };
     }
 
-    /** For a connection that has ended normally. The report is the parsed response. */
+    /** Returns the outcome of a connection that closed normally. The report is the parsed response. */
     public static Outcome of(ServerStatus report, String srvr) {
         return report.isRunning() ? RESPONDED : srvr.isEmpty() ? CLOSED : OTHER_PROGRAM;
     }

@@ -10,17 +10,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
-/** Queries servers at the same time, within one time limit. The limit also covers DNS lookups and responses that trickle in, which sockets' timeouts do not. */
+/**
+ * Queries servers concurrently, within one time limit. Unlike a socket timeout, the limit also covers DNS lookups and responses that
+ * trickle in.
+ */
 public final class Parallel {
 
-    /** A query of one server. It runs on a thread of its own. */
+    /** A query to one server. Each query runs on its own thread. */
     public interface Query<S, R> {
         R ask(S server) throws IOException, InterruptedException;
     }
 
     private Parallel() {}
 
-    /** Returns the results in the order of the servers. The function supplies the result of a query that has failed or timed out. */
+    /** Returns the results in the order of the servers. {@code onFailure} supplies the result of a query that has failed or timed out. */
     public static <S, R> List<R> map(
             List<S> servers, Duration limit, Query<S, R> query, BiFunction<S, IOException, R> onFailure)
             throws InterruptedException {

@@ -6,13 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Each server checks only its own clients, so all servers need the same access policy. */
+/** Compares the servers' access policies. Each server checks only its own clients, so all servers need the same policy. */
 public final class PolicyComparison {
     private static final String DIFFER = "The access policies differ: ";
 
     private PolicyComparison() {}
 
-    /** Returns nothing if no server has a policy. Only the client port shows a server's policy. */
+    /** Returns the problems; empty if no server has a policy. A server reports its policy only on the client port. */
     public static List<String> problems(List<? extends SurveyedServer> members) {
         List<String> problems = new ArrayList<>();
         Map<String, String> serversByPolicy = new LinkedHashMap<>();
@@ -37,7 +37,10 @@ public final class PolicyComparison {
         return serversByPolicy.isEmpty() ? List.of() : problems;
     }
 
-    /** For callers who have not authenticated: a fingerprint lets an attacker test the passwords in the policy. Other problems stay as they are. */
+    /**
+     * Removes the fingerprints for unauthenticated callers, because a fingerprint lets an attacker test guesses of the passwords in the
+     * policy. Other problems are returned unchanged.
+     */
     public static String withoutFingerprints(String problem) {
         return problem.startsWith(DIFFER)
                 ? problem.replaceAll("\\b(enforce|audit) [0-9a-f]+ on ", "one in mode $1 on ")

@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Compares the recoveries that the servers report. An abandoned attempt can have the highest epoch, so this class advises giving up data only in
- * favour of a recovery that was made to replace it, and is serving. Otherwise the operator must choose.
+ * Compares the recoveries that the servers report. An abandoned recovery attempt can have the highest epoch. So this class advises
+ * discarding data only in favour of a recovery that was made to replace that data and is serving. Otherwise the operator must choose.
  */
 public record Recoveries(List<SurveyedServer> members) {
 
     private static final String RUNBOOK = "docs/runbooks/no-quorum.md";
-    private static final String WAY_BACK = "\"Return to the usual voters\" in " + RUNBOOK;
+    private static final String RETURN_SECTION = "\"Return to the usual voters\" in " + RUNBOOK;
 
-    /** Returns the summary if clients can write to data that a recovery contradicts; otherwise null. */
+    /** Returns the verdict's summary if clients can write to data that conflicts with a recovery; otherwise null. */
     String conflict() {
         List<RecoveryId> served =
                 serving(member -> true).stream().map(this::servedBy).toList();
@@ -57,18 +57,18 @@ public record Recoveries(List<SurveyedServer> members) {
 
     /** Returns the sentences that follow the summary while a recovery is in progress; otherwise an empty string. */
     String nextStep(Ensemble ensemble) {
-        List<SurveyedServer> guarded = inProgress();
-        if (guarded.isEmpty()) {
+        List<SurveyedServer> recovering = inProgress();
+        if (recovering.isEmpty()) {
             return state() == null ? nextStepOfEarlierRelease(ensemble) : "";
         }
-        SurveyedServer first = guarded.stream()
+        SurveyedServer first = recovering.stream()
                 .filter(member -> member.report().mode() == Mode.LEADER)
                 .findFirst()
-                .orElse(guarded.get(0));
+                .orElse(recovering.get(0));
         String subject = " The recovery in epoch " + first.peer().recoveredEpoch() + " is in progress";
         if (!serving(member -> RecoveryProgress.ENDED.equals(progressOf(member)))
                 .isEmpty()) {
-            return subject + " only on " + names(guarded)
+            return subject + " only on " + names(recovering)
                     + ". It ends there after a restart with the leader's member list.";
         }
         List<Long> usual = progressOf(first).usualVoters();
@@ -86,12 +86,15 @@ public record Recoveries(List<SurveyedServer> members) {
                                         ? ". A dynamic member list from before the recovery does not count"
                                         : "")
                                 + ". To keep other voters, run paddock recover --end.")
-                + outageOfTheWayBack(list, usual)
-                + " See " + WAY_BACK + ".";
+                + returnOutageWarning(list, usual)
+                + " See " + RETURN_SECTION + ".";
     }
 
-    /** A list with a version is dynamic, and changes without a restart. */
-    private static String outageOfTheWayBack(Ensemble list, List<Long> usual) {
+    /**
+     * Returns a warning if the return to the usual voters interrupts writes. A member list with a version is dynamic, and changes without a
+     * restart.
+     */
+    private static String returnOutageWarning(Ensemble list, List<Long> usual) {
         boolean hasOutage = list != null
                 && list.version() == 0
                 && !list.voters().equals(usual)
@@ -109,18 +112,18 @@ public record Recoveries(List<SurveyedServer> members) {
         return history == null ? null : history.progress();
     }
 
-    /** Release 1.2.0 reports no state, so only a single voter shows that its recovery is unfinished. */
+    /** Release 1.2.0 reports no recovery state. The only sign of an unfinished recovery there is an ensemble with a single voter. */
     private String nextStepOfEarlierRelease(Ensemble ensemble) {
         boolean isUnfinished = ensemble != null
                 && ensemble.voters().size() == 1
                 && ensemble.peers().size() > 1
                 && !serving(member -> servedBy(member).exists()).isEmpty();
-        return isUnfinished ? " To finish the recovery, see " + WAY_BACK + "." : "";
+        return isUnfinished ? " To finish the recovery, see " + RETURN_SECTION + "." : "";
     }
 
-    /** A recovery that is not serving may be abandoned, or may only lack its quorum. */
+    /** Reports a later recovery whose servers are not serving. Such a recovery may be abandoned, or may only lack its quorum. */
     private String idleRecovery(List<SurveyedServer> serving, RecoveryId served) {
-        // Servers that report no recovery may have its data all the same.
+        // A server that reports no recovery may still have the recovered data.
         long epoch = serving.stream().allMatch(member -> member.peer().history() == null)
                 ? Zxid.epoch(serving.get(0).report().zxid())
                 : 0;
@@ -135,7 +138,10 @@ public record Recoveries(List<SurveyedServer> members) {
                         + ". Decide which data to keep before you restart any server, and follow " + RUNBOOK + ".";
     }
 
-    /** ZooKeeper and release 1.0.0 report no recovery, so the epoch of their zxid places them. */
+    /**
+     * Returns the recovery whose data the server serves. ZooKeeper and release 1.0.0 report none, so it is inferred from the epoch of their
+     * zxid.
+     */
     private RecoveryId servedBy(SurveyedServer server) {
         if (server.peer().history() != null) {
             return server.peer().history().recovery();
@@ -148,7 +154,7 @@ public record Recoveries(List<SurveyedServer> members) {
                 .orElse(RecoveryId.NONE);
     }
 
-    /** Includes a recovery whose data the server has not received. */
+    /** Returns the latest recovery that the server knows of, even if the server has not received its data. */
     private static RecoveryId knownTo(SurveyedServer member) {
         HistoryReport history = member.peer().history();
         return history == null

@@ -2,7 +2,7 @@ package io.paddock.server.admin.verdict;
 
 import java.util.Locale;
 
-/** What a server is doing, as far as it can be seen from here. */
+/** A server's role, as far as the surveying machine can determine it. */
 public enum Role {
     LEADER,
     FOLLOWER,
@@ -12,11 +12,11 @@ public enum Role {
     NOT_SERVING,
     /** The local server is loading its data, and has not opened its client port yet. */
     STARTING,
-    /** Its port refuses connections, or the leader has no connection to it. */
+    /** The server's port refuses connections, or the leader has no connection to it. */
     DOWN,
-    /** It has not responded. It may be running, out of reach from here. */
+    /** The server has not responded. It may be running, but unreachable from the surveying machine. */
     UNREACHABLE,
-    /** Its client port is unknown. */
+    /** The server's client port is unknown. */
     UNKNOWN;
 
     public String text() {

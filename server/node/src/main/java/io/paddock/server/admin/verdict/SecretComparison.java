@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public record SecretComparison(List<? extends SurveyedServer> members) {
 
-    /** Global and local sessions together. */
+    /** The numbers of sessions, global and local together. */
     public record Counts(long protectedSessions, long unprotectedSessions) {}
 
     public List<String> problems() {
@@ -37,7 +37,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         return problems;
     }
 
-    /** What an operator must know before the next step. */
+    /** Returns the facts that an operator needs before the next step of a rotation. */
     public List<String> remarks() {
         if (members.stream().allMatch(member -> secret(member) == null)) {
             return List.of();
@@ -60,7 +60,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         return remarks;
     }
 
-    /** Returns null if no server has counted. A server without a secret does not report its local sessions. */
+    /** Returns null if no server has reported session counts. A server without a secret does not report its local sessions. */
     public Counts counts() {
         List<SecretStatus> counted = members.stream()
                 .sorted(Comparator.comparingLong(member -> member.report().zxid()))
@@ -73,7 +73,8 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         }
         SecretStatus.Sessions newest = counted.get(counted.size() - 1).sessions();
         long all = newest.global();
-        // Any server can resume a global session, so one that accepts computed passwords exposes them all.
+        // Any server can resume a global session, so one server that accepts computed passwords exposes all global
+        // sessions.
         long safe = acceptingComputed().isEmpty() ? newest.globalProtected() : 0;
         for (SecretStatus server : counted) {
             all += server.sessions().local();
@@ -82,12 +83,12 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         return new Counts(safe, all - safe);
     }
 
-    /** Whether every other server needs a secret because of this one. The status is null for a server without a secret. */
+    /** Whether this server's sessions require every other server to have a secret. The status is null for a server without a secret. */
     public static boolean requiresSecret(SecretStatus server) {
         return !inUse(server).stream().allMatch(COMPUTED::equals);
     }
 
-    /** The sources of the passwords that the server's protected sessions may hold. */
+    /** Returns the secrets from which the passwords of the server's protected sessions may be derived. */
     private static List<String> inUse(SecretStatus server) {
         if (server == null) {
             return List.of();
@@ -107,7 +108,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         return List.copyOf(members.stream().filter(SecretComparison::isKnown).toList());
     }
 
-    /** Only the client port shows a server's secrets. */
+    /** Whether the server's secrets are known. A server reports them only on the client port. */
     private static boolean isKnown(SurveyedServer member) {
         return secret(member) != null || (member.isServing() && member.clientAddress() != null);
     }

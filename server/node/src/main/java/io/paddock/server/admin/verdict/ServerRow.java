@@ -5,12 +5,12 @@ import io.paddock.server.admin.status.Space;
 import io.paddock.server.zab.history.HistoryReport;
 
 /**
- * One server in the table. A method returns null if the value is unknown.
+ * One server in the status table. A method returns null if the value is unknown.
  *
  * @param role may come from other servers, if this server has not responded
- * @param lag transactions behind the leader; null if unknown
- * @param isStuck it has not caught up with the leader in time
- * @param progress of a server that is {@linkplain Role#STARTING starting}; otherwise null
+ * @param lag the number of transactions by which the server is behind the leader; null if unknown
+ * @param isStuck true if the server has not caught up with the leader in time
+ * @param progress the startup progress of a server that is {@linkplain Role#STARTING starting}; otherwise null
  */
 public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isStuck, Space usage, String progress) {
 
@@ -22,7 +22,7 @@ public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isSt
         return member.isRunning() || role == Role.STARTING;
     }
 
-    /** Every release that reports its own number also reports its heap in {@code used}. */
+    /** True if the response to {@code used} is missing. Every release that reports its release number also reports its heap there. */
     boolean lacksUsage() {
         return member.isServing()
                 && member.peer().facts().release() != null
@@ -56,7 +56,7 @@ public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isSt
                 : member.peer().facts().release();
     }
 
-    /** A server that is not serving reports the end of its log, by which an operator chooses the survivor. */
+    /** A server that is not serving reports its last logged zxid, which an operator uses to choose the server to recover from. */
     public String zxid() {
         HistoryReport history = member.isServing() ? null : member.peer().history();
         long zxid = history == null ? member.report().zxid() : history.end().zxid();
@@ -71,7 +71,7 @@ public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isSt
         return member.report().nodeCount() >= 0 ? member.report().nodeCount() : null;
     }
 
-    /** Leaves out the connection that has asked. */
+    /** Returns the number of connections, excluding the connection of the status query. */
     public Long connections() {
         long count = member.report().connections();
         return count < 0 ? null : Math.max(0, count - (member.clientAddress() == null ? 0 : 1));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Completes the members' first responses with their lag, their use of space, and the leader's view. Used once, by one thread. */
+/** Extends the members' first responses with their lag, their space usage, and the leader's view. Used once, by one thread. */
 public final class Survey<S extends SurveyedServer> {
 
     /** Sends four-letter commands to servers that have a client address. Thread-safe. */
@@ -28,7 +28,7 @@ public final class Survey<S extends SurveyedServer> {
         List<S> askAgain(List<S> servers) throws InterruptedException;
     }
 
-    /** @param inSync what a leader knows of the other servers, by ID; it covers servers that are out of reach from here */
+    /** @param inSync whether each server is in sync according to the leader, by ID; includes servers that the survey cannot reach */
     private record Details(Space usage, Map<Long, Boolean> inSync) {
         static final Details NONE = new Details(Space.NONE, Map.of());
     }
@@ -82,7 +82,7 @@ public final class Survey<S extends SurveyedServer> {
         if (!member.isServing() || member.clientAddress() == null) {
             return Details.NONE;
         }
-        // ZooKeeper takes an unknown command for a length.
+        // ZooKeeper reads an unknown command as a packet length.
         boolean isPaddock = member.report().isPaddock() && member.report().version() != null;
         String used = isPaddock ? queries.askIfAllowed(member, "used") : "";
         String metrics = used.isEmpty() ? queries.askIfAllowed(member, "mntr") : "";
@@ -90,7 +90,8 @@ public final class Survey<S extends SurveyedServer> {
                 ? Space.ofTree(StatusParser.metric("approximate_data_size", metrics))
                 : StatusParser.used(used);
         Map<Long, Boolean> inSync = new HashMap<>();
-        // The first response is older than the timeout of a silent server, which the leader may have dropped since.
+        // Query the leader again. While the survey waited for an unresponsive server, the leader may have dropped that
+        // server.
         EnsembleView view = isPaddock && isLeader(member)
                 ? StatusParser.peer(queries.askIfAllowed(member, "peer")).view()
                 : null;
@@ -104,7 +105,7 @@ public final class Survey<S extends SurveyedServer> {
         } else if (ensemble != null
                 && StatusParser.metric("synced_followers", metrics) + 1
                         == ensemble.voters().size()) {
-            // ZooKeeper only counts the followers, which identifies them if none is missing.
+            // ZooKeeper reports only the number of synced followers, which identifies them only if none is missing.
             ensemble.voters().forEach(id -> inSync.put(id, true));
         }
         return new Details(usage, inSync);
@@ -134,8 +135,8 @@ public final class Survey<S extends SurveyedServer> {
     }
 
     /**
-     * A refused connection can also come from a firewall, or from a wrong guess of the port. That is the likely cause if a server is serving although
-     * the servers that have not refused lack a quorum or a leader.
+     * Whether a refused connection should count as a server that is down. A refusal can also come from a firewall, or from a wrong guess of
+     * the port. That is the likely cause if some server is serving although the servers that have not refused lack a quorum or a leader.
      */
     private boolean mayRefusingServersBeDown() {
         if (ensemble == null || members.stream().noneMatch(Survey::hasQuorum)) {

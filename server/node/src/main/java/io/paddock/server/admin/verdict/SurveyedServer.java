@@ -7,7 +7,7 @@ import io.paddock.server.admin.status.ZooKeeperVersion;
 import java.net.URI;
 import java.util.List;
 
-/** One server, and what it has responded. Immutable. */
+/** One server, with its response to the survey. Immutable. */
 public interface SurveyedServer {
 
     long UNKNOWN_ID = ServerStatus.UNKNOWN;
@@ -22,10 +22,10 @@ public interface SurveyedServer {
 
     ServerStatus report();
 
-    /** Returns null if the server was not asked, because no address is known. */
+    /** Returns null if the server was not queried, because no address is known. */
     Outcome outcome();
 
-    /** Returns a sentence that says why a server that was asked is not serving. */
+    /** Returns a sentence that says why a server that was queried is not serving. */
     String problem();
 
     /** Returns a sentence for each address that was left out for this server. */
@@ -68,7 +68,7 @@ public interface SurveyedServer {
         return version != null && !ZooKeeperVersion.parse(version).revealsMembers();
     }
 
-    /** Whether the responses prove that these are two processes. Only Paddock since 1.1.0 names its process. */
+    /** Whether the responses prove that these are two different processes. Only Paddock 1.1.0 and later reports an instance name. */
     default boolean isOtherProcessThan(SurveyedServer other) {
         if (instance() != null && other.instance() != null) {
             return !instance().equals(other.instance());
@@ -78,7 +78,7 @@ public interface SurveyedServer {
                 && report().mode() != other.report().mode();
     }
 
-    /** Returns the name of the server's process, or null. */
+    /** Returns the instance name that identifies the server's process, or null. */
     default String instance() {
         PeerFacts.AdminRequests offer = peer().facts().adminRequests();
         return offer == null ? null : offer.instance();

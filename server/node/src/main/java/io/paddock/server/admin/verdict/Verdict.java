@@ -11,10 +11,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What the servers' states mean together.
+ * The health of the whole ensemble, derived from the states of its servers.
  *
- * @param tolerated how many more servers may fail; a lower bound if some servers are out of reach, and null if it is unknown or there is no quorum
- * @param problems one or two sentences each
+ * @param tolerated how many more servers may fail; a lower bound if some servers are unreachable, and null if it is unknown or there is no
+ *     quorum
+ * @param problems the problems found, one or two sentences each
  */
 public record Verdict(State state, Integer tolerated, String summary, List<String> problems) {
 
@@ -61,7 +62,8 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                             + ". Check --server, and their server.N lines.",
                     problems);
         }
-        // Only now, because the advice to restart servers is not safe while two ensembles exist.
+        // This comes after the checks above, because its advice to restart servers is not safe while two ensembles
+        // exist.
         problems.addAll(MemberComparison.disagreements(members));
         Margin margin = margin(rows, ensemble, problems);
         Space full = active.stream()
@@ -101,7 +103,7 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                 + NO_QUORUM;
     }
 
-    /** For servers of which at least one is active. */
+    /** Computes how many more servers may fail. At least one of the servers must be active. */
     private static Margin margin(List<ServerRow> rows, Ensemble ensemble, List<String> problems) {
         if (rows.stream().anyMatch(row -> row.role() == Role.STANDALONE)) {
             if (rows.stream().anyMatch(row -> row.role() == Role.FOLLOWER || row.role() == Role.OBSERVER)) {
@@ -167,7 +169,7 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                 : "The quorum depends on " + names(needed) + ".";
     }
 
-    /** Returns the server's name at the start of a sentence. */
+    /** Returns the server's name in the form that starts a sentence. */
     private static String subject(SurveyedServer member, List<SurveyedServer> all) {
         if (member.id() == SurveyedServer.UNKNOWN_ID) {
             return member.name();
@@ -212,7 +214,7 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                         name + " is low on space. " + low.line() + "." + (low.isDisk() ? DISK_FULL : HEAP_FULL)));
     }
 
-    /** Returns the rest of a sentence about the server, or null if it is well. */
+    /** Describes why the server is unavailable, in text that follows its name. Returns null if the server is available. */
     private static String availability(ServerRow row) {
         SurveyedServer member = row.member();
         String failure = !member.wasAsked() || member.isRunning() ? "" : " " + failure(row);
