@@ -13,8 +13,8 @@ import java.util.List;
  */
 public record CertificateAuthenticator(CertificateName name, Identities identities) {
 
-    public List<AuthId> with(List<AuthId> who, X509Certificate shown) {
-        String called = name.of(shown);
-        return called == null ? who : identities.withCertificate(who, called);
+    public List<AuthId> with(List<AuthId> existing, X509Certificate certificate) {
+        String clientName = name.of(certificate);
+        return clientName == null ? existing : identities.withCertificate(existing, clientName);
     }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
  */
 public record CertificateName(AlternativeNameConfig alternative) {
 
-    /** Null if it has no name that counts, or several: then nobody knows who it is. */
+    /** Returns the ID, or null if the certificate has no matching name or several, so that the client cannot be identified. */
     public String of(X509Certificate certificate) {
         if (alternative == null) {
             return certificate.getSubjectX500Principal().getName();

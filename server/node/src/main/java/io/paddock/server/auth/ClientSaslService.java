@@ -12,15 +12,15 @@ import javax.security.auth.login.LoginException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The server-wide state for SASL authentication of clients (client protocol, section 7.7). Any thread. */
+/** The server-wide state for SASL authentication of clients (client protocol, section 7.7). Thread-safe. */
 public final class ClientSaslService {
 
-    /** Of a server without SASL: clients with a stray configuration are answered, and go on without a login. */
+    /** The service of a server without SASL. A client that tries SASL anyway gets a response, and continues unauthenticated. */
     public static final ClientSaslService NONE = new ClientSaslService(null, null, ErrorCode.OK);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientSaslService.class);
 
-    /** The tag with which its first token begins (RFC 2743, 3.1). */
+    /** The first byte of the initial GSSAPI token (RFC 2743, 3.1). */
     private static final byte GSS_TOKEN = 0x60;
 
     private final ClientSaslSetup setup;
@@ -28,7 +28,7 @@ public final class ClientSaslService {
     private final ErrorCode refusal;
     private final LongAdder failures = new LongAdder();
 
-    /** @param refusal what a client that fails is told before its connection ends; OK if it may stay, unauthenticated */
+    /** @param refusal the error sent before a failed client is disconnected; OK if the client may stay connected, unauthenticated */
     private ClientSaslService(ClientSaslSetup setup, Identities identities, ErrorCode refusal) {
         this.setup = setup;
         this.identities = identities;
@@ -38,7 +38,7 @@ public final class ClientSaslService {
     /** Reads the JAAS file of this JVM. A mistake in it is logged and makes SASL authentication fail; it does not stop the server. */
     public static ClientSaslService open(SaslConfig config, AuthOptions options) {
         if (!config.configured() && !config.schemeOn() && !config.required()) {
-            return NONE; // Without a look for other configurations, which takes time at each start.
+            return NONE; // Skips looking for other JAAS configurations, which would slow down each start.
         }
         if (lacksSection(config)) {
             LOG.warn(
@@ -69,14 +69,14 @@ public final class ClientSaslService {
         return config.keepsFailed() ? ErrorCode.OK : ErrorCode.AUTH_FAILED;
     }
 
-    /** For one connection. */
+    /** Starts the SASL authentication of one connection. */
     public ClientSaslSession begin() {
         return new ClientSaslSession(setup, identities, refusal, failures);
     }
 
     /**
-     * True if this server takes passwords, whose steps are text, and this is a step of GSSAPI or PLAIN. Java answers any first step with its
-     * challenge, so the client gives up, or goes on as nobody, without a failure here.
+     * True if this server uses DIGEST-MD5, whose tokens are text, and the token belongs to GSSAPI or PLAIN. The JDK responds to any first
+     * token with its challenge. The client then gives up or continues unauthenticated, and the server sees no failure.
      */
     public boolean isOfAnotherMechanism(byte[] token) {
         return setup != null
@@ -86,17 +86,17 @@ public final class ClientSaslService {
                 && (token[0] == GSS_TOKEN || token[0] == 0);
     }
 
-    /** True if a client that fails may stay, unauthenticated. */
+    /** True if a client that fails to authenticate may stay connected, unauthenticated. */
     public boolean keepsFailed() {
         return refusal == ErrorCode.OK;
     }
 
-    /** How many logins have failed. */
+    /** Returns the number of failed authentications. */
     public long failures() {
         return failures.sum();
     }
 
-    /** True if steps of a login may take long: then they are not for event loops. */
+    /** True if an authentication step may block, and therefore must not run on an event loop. */
     public boolean areSlow() {
         return setup != null && setup.isSlow();
     }

@@ -18,10 +18,10 @@ public final class ClientSaslSession {
      * @param identities the identities of the connection from now on
      * @param problem why authentication failed, as a clause for the log; null if it did not
      */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Steps are never compared.
     public record Step(ErrorCode err, byte[] token, List<AuthId> identities, String problem) {
 
-        /** Without tokens and identities. */
+        /** Omits the token and the identities, so that they do not reach a log. */
         @Override
         public String toString() {
             return "Step[" + err + (problem == null ? "" : ", " + problem) + "]";
@@ -42,13 +42,13 @@ public final class ClientSaslSession {
     }
 
     /**
-     * Takes a step.
+     * Processes one token from the client.
      *
-     * @param who the identities of the connection so far
+     * @param existing the identities of the connection so far
      */
-    public Step answer(byte[] token, List<AuthId> who) {
+    public Step answer(byte[] token, List<AuthId> existing) {
         if (setup == null) {
-            return new Step(ErrorCode.OK, null, who, null);
+            return new Step(ErrorCode.OK, null, existing, null);
         }
         try {
             if (exchange == null) {
@@ -56,13 +56,13 @@ public final class ClientSaslSession {
             }
             byte[] answer = exchange.answer(token);
             if (!exchange.isComplete()) {
-                return new Step(ErrorCode.OK, answer, who, null);
+                return new Step(ErrorCode.OK, answer, existing, null);
             }
-            return new Step(ErrorCode.OK, answer, identities.withSasl(who, exchange.id()), null);
+            return new Step(ErrorCode.OK, answer, identities.withSasl(existing, exchange.id()), null);
         } catch (SaslException refused) {
             exchange = null;
             failures.increment();
-            return new Step(refusal, null, who, refused.getMessage());
+            return new Step(refusal, null, existing, refused.getMessage());
         }
     }
 }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the {@link SaslAcceptor} for clients from the JAAS file. While that fails, every SASL authentication fails. A client's
- * attempt repeats the setup, because the cause may be temporary: a KDC that was down, or a file that was mounted late.
+ * Builds the {@link SaslAcceptor} for clients from the JAAS file. Until that succeeds, every SASL authentication fails. A client's attempt
+ * retries the setup, because the cause may be temporary: a KDC that was down, or a file that was mounted late.
  *
  * <p>Thread-safe.
  */
@@ -92,7 +92,7 @@ final class ClientSaslSetup {
         }
         SaslAcceptor built = new SaslAcceptor(login, PROTOCOL, DIGEST_REALM, users, rules::idOf);
         try {
-            built.begin(); // Reports now what would fail for every client.
+            built.begin(); // Detects now any error that would fail every client.
         } catch (SaslException e) {
             throw new LoginException("Cannot set up SASL with " + section.where() + ": " + SaslFailure.reason(e));
         }

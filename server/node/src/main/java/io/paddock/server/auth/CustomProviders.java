@@ -26,7 +26,7 @@ public final class CustomProviders {
     private static final Logger LOG = LoggerFactory.getLogger(CustomProviders.class);
     private static final Pattern SCHEME_NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-    /** Reserved even while they are off. A provider for {@code super} would make every client a super user. */
+    /** These names are reserved even if their scheme is disabled. A provider for {@code super} would make every client a super user. */
     private static final Set<String> BUILT_IN_SCHEMES =
             Set.of("world", "auth", "super", "digest", "ip", "sasl", "x509", "ensemble");
 
@@ -110,26 +110,26 @@ public final class CustomProviders {
         return byScheme.containsKey(scheme);
     }
 
-    /** Returns true if a key names a class that is no provider. */
+    /** Returns true if a configuration key names a class that is missing or is not a provider. */
     public boolean anyMissing() {
         return anyMissing;
     }
 
     /**
-     * Asks the provider of a scheme for which {@link #has} is true. Returns at once. The result comes within the time limit, on any thread, and is
-     * never an exception. Its outcome is {@code CLOSED} if the provider could not decide.
+     * Calls the provider of a scheme for which {@link #has} is true. Returns at once. The future completes within the time limit, on any
+     * thread, and never exceptionally. Its outcome is {@code CLOSED} if the provider could not decide.
      *
      * @param credentials may be null
-     * @param who the client's identities so far
+     * @param identities the client's identities so far
      */
     public CompletableFuture<Decision> authenticate(
             String scheme,
             byte[] credentials,
             InetAddress address,
             List<X509Certificate> certificates,
-            List<AuthId> who) {
+            List<AuthId> identities) {
         return byScheme.get(scheme)
-                .authenticate(credentials == null ? new byte[0] : credentials, address, certificates, who);
+                .authenticate(credentials == null ? new byte[0] : credentials, address, certificates, identities);
     }
 
     /** The number of authentications that did not succeed, for any reason. */

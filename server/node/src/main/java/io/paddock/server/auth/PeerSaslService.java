@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * SASL authentication between this server and the other servers of its ensemble, in both directions (quorum protocol,
- * section 4.8). A step can be slow, as with Kerberos, so no step may run on an event loop. Any thread.
+ * section 4.8). A step can be slow, as with Kerberos, so no step may run on an event loop. Thread-safe.
  */
 public final class PeerSaslService {
 
@@ -29,27 +29,27 @@ public final class PeerSaslService {
 
     private final PeerSaslConfig config;
     private final long renewalPauseMs;
-    /** Null if this server does not log in. */
+    /** The login for outgoing connections; null if this server does not authenticate to other servers. */
     private final JaasLogin own;
 
-    private final SaslAcceptor others;
-    /** When the next look at the ticket is due, by the wall clock. Guarded by this. */
+    private final SaslAcceptor acceptor;
+    /** The wall-clock time at which the Kerberos ticket is next due for renewal. Guarded by this. */
     private long renewalMs;
 
-    private PeerSaslService(PeerSaslConfig config, long renewalPauseMs, JaasLogin own, SaslAcceptor others) {
+    private PeerSaslService(PeerSaslConfig config, long renewalPauseMs, JaasLogin own, SaslAcceptor acceptor) {
         this.config = config;
         this.renewalPauseMs = renewalPauseMs;
         this.own = own;
-        this.others = others;
+        this.acceptor = acceptor;
         this.renewalMs = own == null ? Long.MAX_VALUE : own.renewalMs();
     }
 
     /**
-     * As the JAAS file of this JVM says. Throws {@link AuthSetupFailure} if a section is missing or its JAAS login fails, as ZooKeeper
-     * does. Other mistakes are logged and make each authentication fail.
+     * Creates the service from this JVM's JAAS file. Throws {@link AuthSetupFailure} if a section is missing or its JAAS login fails;
+     * ZooKeeper also fails then. Other mistakes are logged and make each authentication fail.
      *
-     * @param hosts of the members, as the configuration writes them: the principals of others must be of one of these. Asked at
-     *     each login
+     * @param hosts supplies the members' hosts as written in the configuration, and is called for each authentication. The principal of
+     *     another server must name one of these hosts.
      */
     public static PeerSaslService open(PeerSaslConfig config, long renewalPauseMs, Supplier<Collection<String>> hosts) {
         try {
@@ -66,14 +66,18 @@ public final class PeerSaslService {
         if (!accepting.isKerberos() && section.users().isEmpty()) {
             logCannotAccept(ClientSaslSetup.noUsers(section));
         }
-        SaslAcceptor others = new SaslAcceptor(
-                accepting, PROTOCOL, DIGEST_REALM, section.users(), members(accepting, hosts, config.officialHosts()));
+        SaslAcceptor acceptor = new SaslAcceptor(
+                accepting,
+                PROTOCOL,
+                DIGEST_REALM,
+                section.users(),
+                memberCheck(accepting, hosts, config.officialHosts()));
         JaasLogin own = config.logsIn()
                 ? JaasLogin.open(section(config.ownSection(), "quorum.auth.learner.saslLoginContext"))
                 : null;
-        PeerSaslService logins = new PeerSaslService(config, renewalPauseMs, own, others);
+        PeerSaslService logins = new PeerSaslService(config, renewalPauseMs, own, acceptor);
         try {
-            others.begin(); // Reports now what would fail for every server.
+            acceptor.begin(); // Detects now any error that would fail every server.
         } catch (SaslException unusable) {
             logCannotAccept(SaslFailure.reason(unusable));
         }
@@ -103,9 +107,9 @@ public final class PeerSaslService {
                 + ". quorum.auth.enableSasl=true requires the section. Add it, or set " + key + " to another section");
     }
 
-    /** With Kerberos anybody may have a ticket: only who is of the host of a member is one. */
-    private static UnaryOperator<String> members(
-            JaasLogin accepting, Supplier<Collection<String>> hosts, boolean official) {
+    /** Returns the check for accepted names. Any Kerberos user can get a ticket, so a principal is accepted only if it names a member's host. */
+    private static UnaryOperator<String> memberCheck(
+            JaasLogin accepting, Supplier<Collection<String>> hosts, boolean canonicalize) {
         if (!accepting.isKerberos()) {
             return user -> user;
         }
@@ -114,17 +118,17 @@ public final class PeerSaslService {
             if (parts.length != 3) {
                 return null;
             }
-            boolean known = hosts.get().stream().anyMatch(host -> isCalled(host, parts[1], official));
+            boolean known = hosts.get().stream().anyMatch(host -> hostMatches(host, parts[1], canonicalize));
             return known ? principal : null;
         };
     }
 
-    private static boolean isCalled(String host, String name, boolean official) {
-        return name.equalsIgnoreCase(official ? officialName(host) : host);
+    private static boolean hostMatches(String host, String name, boolean canonicalize) {
+        return name.equalsIgnoreCase(canonicalize ? canonicalName(host) : host);
     }
 
-    /** What the name service calls a host; the same again if that does not know it. */
-    private static String officialName(String host) {
+    /** Returns the canonical DNS name of a host, or the host unchanged if the lookup fails. */
+    private static String canonicalName(String host) {
         try {
             InetAddress address = InetAddress.getByName(host);
             String name = address.getCanonicalHostName();
@@ -134,37 +138,37 @@ public final class PeerSaslService {
         }
     }
 
-    /** True if this server logs in where it connects. */
+    /** True if this server authenticates on its outgoing connections. */
     public boolean logsIn() {
         return own != null;
     }
 
-    /** True if it refuses servers that do not log in here. */
+    /** True if this server refuses servers that do not authenticate. */
     public boolean insists() {
         return config.insists();
     }
 
-    /** A conversation with the server at this host, which this one has connected to. */
+    /** Starts the SASL exchange on an outgoing connection to the server at this host. */
     public SaslInitiator dial(String host) throws SaslException {
         if (config.fipsMode() && !own.isKerberos()) {
             throw new SaslException("fips-mode=true forbids DIGEST-MD5, which "
                     + own.section().where() + " uses. Set fips-mode=false, or use Kerberos");
         }
-        keepFresh();
+        renewTicketIfDue();
         String principal = config.servicePrincipal();
         String of = principal.endsWith("/" + HOST)
                 ? principal.substring(0, principal.length() - HOST.length())
-                        + (config.officialHosts() ? officialName(host) : host).toLowerCase(Locale.ROOT)
+                        + (config.officialHosts() ? canonicalName(host) : host).toLowerCase(Locale.ROOT)
                 : principal;
         return SaslInitiator.begin(own, PROTOCOL, DIGEST_REALM, of);
     }
 
-    /** A conversation with a server that has connected to this one. */
+    /** Starts the SASL exchange on an incoming connection from another server. */
     public SaslExchange accept() throws SaslException {
-        return others.begin();
+        return acceptor.begin();
     }
 
-    private synchronized void keepFresh() {
+    private synchronized void renewTicketIfDue() {
         long nowMs = System.currentTimeMillis();
         if (nowMs < renewalMs) {
             return;

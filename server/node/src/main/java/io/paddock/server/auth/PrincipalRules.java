@@ -21,10 +21,10 @@ final class PrincipalRules {
     private static final Pattern PRINCIPAL = Pattern.compile("([^/@]*)(?:/([^/@]*))?@([^/@]*)");
     private static final Pattern RULE = Pattern.compile(
             "\\s*(?:DEFAULT|RULE:\\[(\\d+):([^\\]]*)\\](?:\\(([^)]*)\\))?(?:s/([^/]*)/([^/]*)/(g)?)?)\\s*");
-    private static final Pattern PLACE = Pattern.compile("\\$(\\d*)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d*)");
 
     /** One rule; {@code format} is null for DEFAULT. */
-    private record Rule(int parts, String format, Pattern condition, Pattern from, String to, boolean everywhere) {}
+    private record Rule(int parts, String format, Pattern condition, Pattern from, String to, boolean global) {}
 
     private final List<Rule> rules;
     private final boolean withHost;
@@ -32,8 +32,8 @@ final class PrincipalRules {
     private final Supplier<String> ownRealm;
 
     /**
-     * @param rules separated by blanks
-     * @param ownRealm asked when a rule needs it, as a server without Kerberos has none
+     * @param rules the rules, separated by whitespace
+     * @param ownRealm supplies the local realm; called only when a rule needs it, because a server without Kerberos has no realm
      */
     PrincipalRules(String rules, boolean withHost, boolean withRealm, Supplier<String> ownRealm) {
         this.rules = parse(rules);
@@ -63,10 +63,10 @@ final class PrincipalRules {
         }
         try {
             int parts = Integer.parseInt(text.group(1));
-            Matcher place = PLACE.matcher(text.group(2));
-            while (place.find()) {
-                if (place.group(1).isEmpty() || Integer.parseInt(place.group(1)) > parts) {
-                    throw new IllegalArgumentException("'" + text.group().strip() + "' names " + place.group()
+            Matcher placeholder = PLACEHOLDER.matcher(text.group(2));
+            while (placeholder.find()) {
+                if (placeholder.group(1).isEmpty() || Integer.parseInt(placeholder.group(1)) > parts) {
+                    throw new IllegalArgumentException("'" + text.group().strip() + "' names " + placeholder.group()
                             + ", but its principals have only $0 to $" + parts);
                 }
             }
@@ -87,11 +87,11 @@ final class PrincipalRules {
         return text == null ? null : Pattern.compile(text);
     }
 
-    /** The id in scheme {@code sasl} of the one who has logged in as this. */
+    /** Returns the ID in the {@code sasl} scheme for an authenticated principal or user name. */
     String idOf(String principal) {
         Matcher parts = PRINCIPAL.matcher(principal);
         if (!parts.matches()) {
-            return principal; // A user of DIGEST-MD5.
+            return principal; // A DIGEST-MD5 user.
         }
         String host = parts.group(2);
         String realm = parts.group(3);
@@ -113,21 +113,22 @@ final class PrincipalRules {
         return null;
     }
 
-    /** Null if the rule does not fit. */
+    /** Returns the shortened name, or null if the rule does not match. */
     private String apply(Rule rule, List<String> parts) {
         if (rule.format == null) {
             return parts.get(0).equals(ownRealm.get()) ? parts.get(1) : null;
         } else if (rule.parts != parts.size() - 1) {
             return null;
         }
-        String name = PLACE.matcher(rule.format)
-                .replaceAll(place -> Matcher.quoteReplacement(parts.get(Integer.parseInt(place.group(1)))));
+        String name = PLACEHOLDER
+                .matcher(rule.format)
+                .replaceAll(placeholder -> Matcher.quoteReplacement(parts.get(Integer.parseInt(placeholder.group(1)))));
         if (rule.condition != null && !rule.condition.matcher(name).matches()) {
             return null;
         } else if (rule.from == null) {
             return name;
         }
         Matcher from = rule.from.matcher(name);
-        return rule.everywhere ? from.replaceAll(rule.to) : from.replaceFirst(rule.to);
+        return rule.global ? from.replaceAll(rule.to) : from.replaceFirst(rule.to);
     }
 }

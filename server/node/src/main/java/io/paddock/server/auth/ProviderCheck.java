@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
- * What a server would do with one {@code authProvider.<name>} key. The check loads classes without initializing them, so it runs none of their
- * code and has no side effect.
+ * The result of checking one {@code authProvider.<name>} key as a server would at startup. The check loads classes without initializing
+ * them, so it runs none of their code and has no side effect.
  *
  * @param name the part of the key after {@code authProvider.}
  * @param problem what is wrong and what to do, or null if the server can use the provider
@@ -47,7 +47,7 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
      * Checks all keys, except those that are options of a custom provider.
      *
      * @param providers the values of the keys, by the part after {@code authProvider.}
-     * @param loader has the class path of the server
+     * @param loader a class loader with the server's class path
      */
     public static List<ProviderCheck> of(SortedMap<String, String> providers, ClassLoader loader) {
         List<ProviderCheck> checks = new ArrayList<>();
@@ -71,7 +71,10 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
                 : className;
     }
 
-    /** Also true for a missing provider, because an option may hold a secret and must not be reported as a class name. */
+    /**
+     * Whether the other key is an option of this provider. This also applies to a missing provider, because an option may hold a secret and
+     * must not be reported as a class name.
+     */
     private boolean hasOption(String otherName) {
         return verdict != Verdict.BUILT_IN && otherName.startsWith(name + ".");
     }

@@ -27,19 +27,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls one custom provider on threads of its own, and bounds the time, threads and memory that the provider can take. Thread-safe.
+ * Calls one custom provider on dedicated threads, and bounds the time, threads and memory that the provider can use. Thread-safe.
  *
- * <p>{@code AuthFailed} ends a ZooKeeper client for good. So a failure that may pass, such as a timeout, only closes the connection. The client
- * then keeps its session, reconnects and authenticates again.
+ * <p>A ZooKeeper client never recovers from {@code AuthFailed}. So a failure that may be temporary, such as a timeout, only closes the
+ * connection. The client then keeps its session, reconnects and authenticates again.
  */
 final class ProviderRunner {
 
-    /** A call that ignores its interrupt keeps its thread. No other thread replaces it. */
+    /** The pool size. A call that ignores its interrupt keeps its thread, and the pool does not replace that thread. */
     static final int THREADS = 16;
 
     static final int CREDENTIALS_BYTES_MAX = 64 << 10;
 
-    /** For all undecided calls. Each counts its credentials and {@link #CALL_BYTES}, so about 8,000 clients can reconnect at once. */
+    /**
+     * The memory limit for all pending calls. Each counts its credentials plus {@link #CALL_BYTES}, so about 8,000 clients can reconnect at
+     * once.
+     */
     static final int PENDING_BYTES_MAX = 8 << 20;
 
     static final int CALL_BYTES = 1 << 10;
@@ -53,19 +56,20 @@ final class ProviderRunner {
 
         void add(InetAddress client, String reason, Throwable cause) {
             count.increment();
-            String ending = repetition.tryLog(System.nanoTime());
-            if (ending != null) {
+            String suffix = repetition.tryLog(System.nanoTime());
+            if (suffix != null) {
                 LOG.warn(
                         "Client " + client.getHostAddress() + " failed to authenticate with scheme " + scheme + ": "
-                                + reason + ending,
+                                + reason + suffix,
                         cause);
             }
         }
     }
 
     /**
-     * The timeout includes the wait. In an overload, the oldest call has too little time left to succeed, so a first-in, first-out queue would
-     * spend all threads on calls that time out. The clients retry those calls, so that overload would never end.
+     * A last-in, first-out queue. The timeout includes the time in the queue. In an overload, the oldest call has too little time left to
+     * succeed, so a first-in, first-out queue would spend all threads on calls that time out. The clients retry those calls, so the
+     * overload would never end.
      */
     private static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
         private static final long serialVersionUID = 1;
@@ -75,7 +79,7 @@ final class ProviderRunner {
             return offerFirst(call);
         }
 
-        /** The call that times out is among the oldest. */
+        /** Searches from the tail, because a call that times out is among the oldest. */
         @Override
         public boolean remove(Object call) {
             return removeLastOccurrence(call);
@@ -108,23 +112,23 @@ final class ProviderRunner {
                     thread.setContextClassLoader(loader);
                     return thread;
                 },
-                new ThreadPoolExecutor.DiscardPolicy()); // After the stop, the timeout ends a call.
+                new ThreadPoolExecutor.DiscardPolicy()); // After stop(), a discarded call just times out.
         threads.allowCoreThreadTimeOut(true);
     }
 
     CompletableFuture<Decision> authenticate(
-            byte[] credentials, InetAddress client, List<X509Certificate> certificates, List<AuthId> who) {
+            byte[] credentials, InetAddress client, List<X509Certificate> certificates, List<AuthId> identities) {
         int bytes = CALL_BYTES + credentials.length;
         if (credentials.length > CREDENTIALS_BYTES_MAX) {
             rejections.add(client, "the credentials exceed " + CREDENTIALS_BYTES_MAX + " bytes", null);
-            return CompletableFuture.completedFuture(Decision.refused(who));
+            return CompletableFuture.completedFuture(Decision.refused(identities));
         } else if (!pendingBytes.tryAcquire(bytes)) {
             delays.add(client, "too many clients are waiting for the provider", null);
-            return CompletableFuture.completedFuture(Decision.closed(who));
+            return CompletableFuture.completedFuture(Decision.closed(identities));
         }
         AuthRequest request = new AuthRequest(credentials, client, certificates);
         CompletableFuture<Result> result = new CompletableFuture<>();
-        FutureTask<Boolean> call = new FutureTask<>(() -> result.complete(ask(request, who)));
+        FutureTask<Boolean> call = new FutureTask<>(() -> result.complete(callProvider(request, identities)));
         // The call and the timeout race, and only the winner is counted. These stages are attached first, so the caller
         // does not run them.
         CompletableFuture<Decision> decision = result.handle((answer, timeout) -> {
@@ -135,46 +139,47 @@ final class ProviderRunner {
                         String reason =
                                 "the provider did not answer within " + timeoutMs + " ms (authProviderTimeoutMs)";
                         delays.add(client, reason, null);
-                        return Decision.closed(who);
+                        return Decision.closed(identities);
                     } else if (answer.kind != null) {
                         answer.kind.add(client, answer.reason, answer.cause);
                     }
                     return answer.decision;
                 })
-                .exceptionally(
-                        unprintable -> Decision.refused(who)); // Logging calls the methods of the provider's exception.
+                .exceptionally(unprintable ->
+                        Decision.refused(identities)); // Logging calls the methods of the provider's exception.
         var unused = result.orTimeout(timeoutMs, MILLISECONDS);
         threads.execute(call);
         return decision;
     }
 
-    /** All but the decision are null after a success. */
+    /** The outcome of a call. After a success, all components except the decision are null. */
     private record Result(Decision decision, Failures kind, String reason, Throwable cause) {}
 
-    /** Runs on a provider thread. The returned list is the provider's code too, so no other thread reads it. */
-    private Result ask(AuthRequest request, List<AuthId> who) {
+    /** Runs on a provider thread. The returned list may be implemented by the provider too, so no other thread reads it. */
+    private Result callProvider(AuthRequest request, List<AuthId> identities) {
         try {
             List<String> ids = provider.authenticate(request);
             if (ids.isEmpty()) {
-                return new Result(Decision.refused(who), rejections, "the provider rejected the credentials", null);
+                return new Result(
+                        Decision.refused(identities), rejections, "the provider rejected the credentials", null);
             }
-            List<AuthId> all = who;
+            List<AuthId> all = identities;
             for (String id : ids) {
                 if (!CustomScheme.isId(id)) {
                     String reason = "the provider returned an ID that is empty, too long or has a control character";
-                    return new Result(Decision.refused(who), faults, reason, null);
+                    return new Result(Decision.refused(identities), faults, reason, null);
                 }
                 all = Identities.with(all, new AuthId(scheme, id));
                 if (IdentityList.bytes(all) > AuthPackets.IDENTITIES_BYTES_MAX) {
                     String reason = "its identities would exceed " + AuthPackets.IDENTITIES_BYTES_MAX + " bytes";
-                    return new Result(Decision.refused(who), rejections, reason, null);
+                    return new Result(Decision.refused(identities), rejections, reason, null);
                 }
             }
             return new Result(Decision.accepted(all), null, null, null);
         } catch (IOException | InterruptedException e) {
-            return new Result(Decision.closed(who), faults, "the provider cannot decide now", e);
+            return new Result(Decision.closed(identities), faults, "the provider cannot decide now", e);
         } catch (Exception | Error e) { // Other JVM languages throw checked exceptions without declaring them.
-            return new Result(Decision.refused(who), faults, "the provider failed", e);
+            return new Result(Decision.refused(identities), faults, "the provider failed", e);
         }
     }
 

@@ -7,7 +7,7 @@ import javax.security.sasl.SaslException;
 
 /**
  * Accepts SASL authentication from clients or servers. It uses GSSAPI if the JAAS section has logged in to Kerberos,
- * and otherwise DIGEST-MD5 with the section's users. Any thread.
+ * and otherwise DIGEST-MD5 with the section's users. Thread-safe.
  */
 public final class SaslAcceptor {
 
@@ -18,10 +18,10 @@ public final class SaslAcceptor {
     private final UnaryOperator<String> names;
 
     /**
-     * @param protocol of DIGEST-MD5: what the service is called there
-     * @param realm of DIGEST-MD5: fixed by the protocol, no host name
-     * @param users whom DIGEST-MD5 lets in, with their passwords
-     * @param names what a user or principal is called here; null if it may not come in
+     * @param protocol the service name for DIGEST-MD5
+     * @param realm the realm for DIGEST-MD5; a constant of the protocol, not a host name
+     * @param users the users that DIGEST-MD5 accepts, with their passwords
+     * @param names maps a user or principal to its ID on this server, or to null to reject it
      */
     public SaslAcceptor(
             JaasLogin login, String protocol, String realm, Map<String, String> users, UnaryOperator<String> names) {
@@ -32,7 +32,7 @@ public final class SaslAcceptor {
         this.names = names;
     }
 
-    /** A step of Kerberos may take long, so it must not run on an event loop. */
+    /** A Kerberos step may block, so it must not run on an event loop. */
     boolean isKerberos() {
         return login.isKerberos();
     }

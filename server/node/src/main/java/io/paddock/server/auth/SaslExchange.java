@@ -19,24 +19,25 @@ import javax.security.sasl.SaslServer;
 public final class SaslExchange {
 
     private final JaasLogin login;
-    private final SaslCallbacks answers;
+    private final SaslCallbacks callbackHandler;
     private final SaslServer mechanism;
 
-    private SaslExchange(JaasLogin login, SaslCallbacks answers, SaslServer mechanism) throws SaslException {
+    private SaslExchange(JaasLogin login, SaslCallbacks callbackHandler, SaslServer mechanism) throws SaslException {
         if (mechanism == null) {
             throw new SaslException(
                     "This Java has no SASL mechanism " + (login.isKerberos() ? "GSSAPI" : "DIGEST-MD5"));
         }
         this.login = login;
-        this.answers = answers;
+        this.callbackHandler = callbackHandler;
         this.mechanism = mechanism;
     }
 
     static SaslExchange digest(
             JaasLogin login, String protocol, String realm, Map<String, String> users, UnaryOperator<String> names)
             throws SaslException {
-        SaslCallbacks answers = new SaslCallbacks(users, names);
-        return new SaslExchange(login, answers, Sasl.createSaslServer("DIGEST-MD5", protocol, realm, null, answers));
+        SaslCallbacks callbackHandler = new SaslCallbacks(users, names);
+        return new SaslExchange(
+                login, callbackHandler, Sasl.createSaslServer("DIGEST-MD5", protocol, realm, null, callbackHandler));
     }
 
     static SaslExchange kerberos(JaasLogin login, UnaryOperator<String> names) throws SaslException {
@@ -49,23 +50,26 @@ public final class SaslExchange {
         }
         String service = principal.substring(0, slash);
         String host = principal.substring(slash + 1, at);
-        SaslCallbacks answers = new SaslCallbacks(Map.of(), names);
+        SaslCallbacks callbackHandler = new SaslCallbacks(Map.of(), names);
         return new SaslExchange(
-                login, answers, login.as(() -> Sasl.createSaslServer("GSSAPI", service, host, null, answers)));
+                login,
+                callbackHandler,
+                login.as(() -> Sasl.createSaslServer("GSSAPI", service, host, null, callbackHandler)));
     }
 
     /**
-     * What to answer; may be null when all is said.
+     * Processes a token, and returns the response token. The result may be null once the exchange is complete.
      *
-     * @throws SaslException if the other side cannot come in; the message is a clause that says why, and holds no secret
+     * @throws SaslException if authentication fails; the message is a clause that gives the reason, and contains no secret
      */
     public byte[] answer(byte[] token) throws SaslException {
         try {
             return login.as(() -> mechanism.evaluateResponse(token));
         } catch (SaslException refused) {
-            throw new SaslException(answers.complaint(login, refused)); // All that its causes say.
+            throw new SaslException(
+                    callbackHandler.failureReason(login, refused)); // The message replaces the chain of causes.
         } catch (RuntimeException unexpected) {
-            // Java's mechanisms do not look at all that a stranger may send: a number that is none, an empty name.
+            // The JDK's mechanisms do not validate all input, such as a malformed number or an empty name.
             throw new SaslException(isComplete() ? "authentication is already complete" : "malformed SASL token");
         }
     }
@@ -74,7 +78,7 @@ public final class SaslExchange {
         return mechanism.isComplete();
     }
 
-    /** What the one who has logged in is called here. */
+    /** Returns the ID of the authenticated user or server. */
     public String id() {
         return mechanism.getAuthorizationID();
     }
@@ -84,7 +88,7 @@ public final class SaslExchange {
 
         private final Map<String, String> users;
         private final UnaryOperator<String> names;
-        /** As the other side gave it; null until it did. */
+        /** The user name that the other side sent; null until it has sent one. */
         private String user;
 
         private SaslCallbacks(Map<String, String> users, UnaryOperator<String> names) {
@@ -100,9 +104,9 @@ public final class SaslExchange {
                     if (users.containsKey(user)) {
                         name.setName(user);
                     }
-                } else if (callback instanceof PasswordCallback word) {
+                } else if (callback instanceof PasswordCallback passwordCallback) {
                     String password = user == null ? null : users.get(user);
-                    word.setPassword(password == null ? null : password.toCharArray());
+                    passwordCallback.setPassword(password == null ? null : password.toCharArray());
                 } else if (callback instanceof RealmCallback realm) {
                     realm.setText(realm.getDefaultText());
                 } else if (callback instanceof AuthorizeCallback authorize) {
@@ -113,15 +117,15 @@ public final class SaslExchange {
             }
         }
 
-        /** Who has proved to be A is A, whomever it asked to be taken for. */
-        private void decide(AuthorizeCallback asked) {
-            user = asked.getAuthenticationID();
+        /** Derives the ID from the authenticated name, and ignores any other authorization ID that the other side requested. */
+        private void decide(AuthorizeCallback callback) {
+            user = callback.getAuthenticationID();
             String name = names.apply(user);
-            asked.setAuthorized(name != null);
-            asked.setAuthorizedID(name);
+            callback.setAuthorized(name != null);
+            callback.setAuthorizedID(name);
         }
 
-        private String complaint(JaasLogin login, SaslException refused) {
+        private String failureReason(JaasLogin login, SaslException refused) {
             if (user == null) {
                 return SaslFailure.reason(refused);
             } else if (login.isKerberos()) {
