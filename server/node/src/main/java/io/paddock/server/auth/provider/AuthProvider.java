@@ -10,12 +10,13 @@ import java.util.Map;
  * <p>An implementation is a public class with a public constructor without parameters. Its jar lists the class in {@code
  * META-INF/services/io.paddock.server.auth.provider.AuthProvider}, and {@code authProvider.<name>=<class>} in {@code zoo.cfg} enables it.
  *
- * <p>Each server creates one instance, and calls {@link #start}, {@link #scheme}, any number of {@link #authenticate} and at last {@link #stop}.
+ * <p>Each server creates one instance. It calls {@link #start}, then {@link #scheme}, then {@link #authenticate} any number of times, and
+ * finally {@link #stop}.
  */
 public interface AuthProvider {
 
     /**
-     * Prepares the provider before the server opens its client port. An exception stops the start of the server.
+     * Prepares the provider before the server opens its client port. An exception aborts the server's startup.
      *
      * @param options the keys {@code authProvider.<name>.<option>}, by option
      */
