@@ -6,17 +6,17 @@ import io.netty.buffer.Unpooled;
 /** Keeps incomplete frames out of direct memory when the JVM has little of it. */
 public final class DirectMemory {
 
-    private static final boolean IS_SHORT = JvmMemory.budget(1).keepsInputInHeap();
+    private static final boolean IS_SCARCE = JvmMemory.budget(1).keepsInputInHeap();
 
     private DirectMemory() {}
 
-    /** For bytes that have to wait for more: where that memory is short, they do so in the heap. Takes ownership of the buffer. */
-    public static ByteBuf toWait(ByteBuf begun) {
-        if (!IS_SHORT || !begun.isDirect()) {
-            return begun;
+    /** Prepares a partial frame to wait for more bytes, by moving it to the heap if direct memory is scarce. Takes ownership of the buffer. */
+    public static ByteBuf toWait(ByteBuf partial) {
+        if (!IS_SCARCE || !partial.isDirect()) {
+            return partial;
         }
-        ByteBuf inHeap = Unpooled.buffer(begun.readableBytes()).writeBytes(begun);
-        begun.release();
+        ByteBuf inHeap = Unpooled.buffer(partial.readableBytes()).writeBytes(partial);
+        partial.release();
         return inHeap;
     }
 }

@@ -8,26 +8,26 @@ import io.netty.buffer.ByteBuf;
  */
 public final class LongFrames {
 
-    /** Shorter ones have buffers from Netty's pool. */
+    /** Shorter frames use buffers from Netty's pool. */
     private static final int BYTES_MIN = 1 << 20;
 
-    /** Nothing is allocated for a length that is only announced: such a part of the frame has to be here. */
+    /** The buffer grows only after 1/PARTS of the frame has arrived, so that an announced length alone allocates nothing. */
     private static final int PARTS = 8;
 
-    /** The read that brings its end may bring so much more. */
-    private static final int BEHIND_BYTES = 256 << 10;
+    /** Spare capacity, because the read that completes the frame may also deliver this many bytes of the following frames. */
+    private static final int SPARE_BYTES = 256 << 10;
 
     private LongFrames() {}
 
-    /** Grows the buffer at once for all of the frame that begins at its reader index, if that is worth it. */
-    public static void makeRoom(ByteBuf begun, long frameBytes) {
-        long end = begun.readerIndex() + frameBytes;
+    /** Grows the buffer in one step to fit the frame that starts at its reader index, if the frame is long enough to benefit. */
+    public static void makeRoom(ByteBuf partial, long frameBytes) {
+        long end = partial.readerIndex() + frameBytes;
         if (frameBytes > BYTES_MIN
-                && begun.readableBytes() >= frameBytes / PARTS
-                && begun.capacity() < end
-                && end + BEHIND_BYTES <= begun.maxCapacity()
-                && begun.refCnt() == 1) {
-            begun.capacity((int) (end + BEHIND_BYTES));
+                && partial.readableBytes() >= frameBytes / PARTS
+                && partial.capacity() < end
+                && end + SPARE_BYTES <= partial.maxCapacity()
+                && partial.refCnt() == 1) {
+            partial.capacity((int) (end + SPARE_BYTES));
         }
     }
 }
