@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/** The lines of an export file, each with its line feed: a header, and then one JSON object per znode. Any thread. */
+/** Formats the lines of an export file, each with its line feed: a header, and then one JSON object per znode. Thread-safe. */
 public final class ExportLines {
 
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -33,7 +33,10 @@ public final class ExportLines {
         return header(root, 0, Long.MAX_VALUE);
     }
 
-    /** Also records the sequence counter of the root's parent unless it is 0, and the zxid before a gap in the history unless it is the highest long. */
+    /**
+     * Returns a header that also records the sequence counter of the root's parent, and the last zxid before a gap in the history. A
+     * counter of 0 and a zxid of {@link Long#MAX_VALUE} are omitted.
+     */
     static String header(String root, int parentSequence, long gapAfterZxid) {
         return line(json -> {
             json.writeNumberField("export", 1);

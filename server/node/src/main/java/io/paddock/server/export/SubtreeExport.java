@@ -44,7 +44,7 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
         return writeFile(tree, path, Long.MAX_VALUE, out);
     }
 
-    /** The same for a tree from a history, which may have a gap as in {@link #write}. */
+    /** Like {@link #writeFile(Tree, Path, OutputStream)}, for a tree that was rebuilt from a history with a possible gap; see {@link #write}. */
     public static int writeFile(Tree tree, Path path, long gapAfterZxid, OutputStream out) throws IOException {
         try (OutputStream buffered = new BufferedOutputStream(out)) {
             return write(tree, path, gapAfterZxid, line -> buffered.write(encode(line)));
@@ -54,7 +54,8 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
     /**
      * Writes the subtree of an existing znode, and returns the number of znodes.
      *
-     * @param gapAfterZxid the tree's numbers may be too low, because transactions after this one are missing; {@link Long#MAX_VALUE} if none are
+     * @param gapAfterZxid the zxid after which transactions are missing, so that the tree's versions and counters may be too low;
+     *     {@link Long#MAX_VALUE} if none are missing
      */
     public static int write(Tree tree, Path path, long gapAfterZxid, Lines out) throws IOException {
         try (TreeCapture capture = tree.capture()) {
