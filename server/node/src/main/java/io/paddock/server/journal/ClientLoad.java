@@ -8,8 +8,10 @@ import java.util.Map;
 /**
  * One connected session and the load that it puts on its server.
  *
- * @param requestsPerSecond estimated from samples of the last minute, without pings; {@code bytesPerSecond} likewise
- * @param received packets of this connection; {@code sent} likewise
+ * @param requestsPerSecond estimated from samples of the last minute, without pings
+ * @param bytesPerSecond estimated in the same way
+ * @param received the packets received on this connection
+ * @param sent the packets sent on this connection
  * @param outstanding requests without a response yet
  * @param watches the number of watched paths
  */
@@ -34,11 +36,11 @@ public record ClientLoad(
     /**
      * The busiest clients of one server.
      *
-     * @param total all of its connected sessions
+     * @param total the number of all sessions connected to the server
      */
     public record Listing(long serverId, long total, List<ClientLoad> sessions) {
 
-        /** The response of the AdminServer. */
+        /** Returns the fields of the AdminServer's response. */
         public Map<String, Object> fields() {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("server_id", serverId);

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The ephemeral znodes of a session.
  *
- * @param paths of some of them, each possibly cut short
+ * @param paths the paths of some of the znodes; a path may be truncated
  */
 public record Ephemerals(long count, List<String> paths) {
 

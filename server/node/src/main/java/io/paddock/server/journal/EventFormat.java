@@ -22,12 +22,13 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
- * An event as a line of a file: 8 hexadecimal digits of CRC-32C over the rest of the line, a space, 16 hexadecimal digits of the session id, a
- * space, and a JSON object. The id lets a search skip the lines of other sessions. A reader finds the next line after any corruption.
+ * Encodes an event as one line of a file: 8 hexadecimal digits of CRC-32C over the rest of the line, a space, 16 hexadecimal digits of the
+ * session id, a space, and a JSON object. The id lets a search skip the lines of other sessions. After any corruption, a reader can resume
+ * at the next line.
  */
 final class EventFormat {
 
-    /** Longer lines are corrupt. The texts of an event are limited so that it stays well below this. */
+    /** Longer lines are corrupt. The strings in an event are limited so that its line stays well below this length. */
     static final int LINE_BYTES_MAX = 64 << 10;
 
     private static final int CHECKSUM_DIGITS = 8;

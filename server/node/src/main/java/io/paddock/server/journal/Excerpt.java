@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What one server's journal has about some sessions.
+ * The events of some sessions in one server's journal.
  *
  * @param events in the order in which they were recorded
- * @param beginMs how far back the journal goes; {@link #NEVER} if it is empty
+ * @param beginMs the time at which the journal begins; {@link #NEVER} if it is empty
  * @param corruptLines lines and files that could not be read; they may belong to any session
- * @param omittedEvents events from the middle of sessions that have too many
- * @param live null unless a running server gave the excerpt
+ * @param omittedEvents the number of events left out from the middle of sessions that have too many
+ * @param live null unless the excerpt came from a running server
  */
 public record Excerpt(List<JournalEvent> events, long beginMs, long corruptLines, long omittedEvents, Live live) {
 
@@ -24,13 +24,13 @@ public record Excerpt(List<JournalEvent> events, long beginMs, long corruptLines
     public static final Excerpt EMPTY = new Excerpt(List.of(), NEVER, 0, 0, null);
 
     /**
-     * What only a running server knows.
+     * The state that only a running server can report.
      *
      * @param receivedMs the server's clock when it began the search
      * @param sentMs the server's clock when it finished the search
-     * @param enabled the server writes a journal
-     * @param hasLeader if not, the server may take sessions for open that have ended
-     * @param open those of the sessions that are open
+     * @param enabled true if the server writes a journal
+     * @param hasLeader if false, the server may report sessions as open that have already ended
+     * @param open the requested sessions that are open, with their ephemeral znodes
      */
     public record Live(
             long serverId,
@@ -55,7 +55,7 @@ public record Excerpt(List<JournalEvent> events, long beginMs, long corruptLines
         return new Excerpt(more, beginMs, corruptLines, omittedEvents, live);
     }
 
-    /** The response of the AdminServer. Requires {@link #live}. */
+    /** Returns the fields of the AdminServer's response. {@link #live} must not be null. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("server_id", live.serverId);

@@ -17,10 +17,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Queues events, and writes them in batches. It drops an event if the queue is full, if the {@link WriteBudget} is spent, or if the disk is low or
- * fails. A {@link Dropped} event then records the loss.
+ * Queues events, and writes them in batches. It drops an event if the queue is full, if the {@link WriteBudget} is spent, or if the disk is
+ * low on space or fails. A {@link Dropped} event then records the loss.
  *
- * <p>Any thread may call {@link #record}, which never waits. The other methods use the disk, one thread at a time.
+ * <p>Any thread may call {@link #record}, which never blocks. The other methods use the disk, one thread at a time.
  */
 public final class Journal {
 
@@ -29,12 +29,12 @@ public final class Journal {
         void onDropped(long events, String reason);
     }
 
-    /** For each priority. */
+    /** The heap limit for the queued events of each priority. */
     private static final long QUEUE_BYTES_MAX = 2 << 20;
 
     private static final int EVENT_HEAP_BYTES = 200;
 
-    /** One event covers the losses of this long, so that these events do not fill the journal themselves. */
+    /** At most one {@link Dropped} event is written per interval, so that these events do not fill the journal themselves. */
     private static final long LOSS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private record Account(AtomicLong queuedBytes, WriteBudget budget) {}
@@ -46,10 +46,10 @@ public final class Journal {
     private final Queue<JournalEvent> queue = new ConcurrentLinkedQueue<>();
     private final Map<Priority, Account> accounts = new EnumMap<>(Priority.class);
 
-    /** What did not fit into the queue since the last batch; null if everything did. */
+    /** The events that did not fit into the queue since the last batch; null if all events fit. */
     private final AtomicReference<Dropped> overflow = new AtomicReference<>();
 
-    /** The loss that the files do not show yet, or null. */
+    /** The loss that has not been written to the files yet, or null. */
     private Dropped unwrittenLoss;
 
     private long lossDueNanos;
@@ -121,13 +121,13 @@ public final class Journal {
         }
     }
 
-    /** As {@link #flush}, and writes the latest losses at once. */
+    /** Like {@link #flush}, but also writes the latest losses at once. */
     public synchronized void flushForStop() {
         lossDueNanos = nanos.getAsLong();
         flush();
     }
 
-    /** Returns null, or why the lines are lost. */
+    /** Returns null on success, or the reason why the lines were not written. */
     private String tryAppend(List<byte[]> lines) {
         if (!diskHasSpace.getAsBoolean()) {
             return "the disk is low on space";
@@ -147,7 +147,7 @@ public final class Journal {
         }
     }
 
-    /** The result includes every event that was recorded before the call, or its loss. */
+    /** Returns the events of these sessions. The result includes every event that was recorded before the call, or a record of its loss. */
     public Excerpt search(Set<Long> sessions) {
         Dropped loss;
         synchronized (this) {

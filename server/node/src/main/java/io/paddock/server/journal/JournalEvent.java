@@ -17,21 +17,21 @@ public sealed interface JournalEvent permits SessionEvent, ServerEvent {
 
     long timeMs();
 
-    /** 0 for an event of the server. */
+    /** Returns the session id, or 0 for a {@link ServerEvent}. */
     long session();
 
-    /** The name in files and responses. */
+    /** Returns the name of the event type in files and responses. */
     String type();
 
     Priority priority();
 
-    /** What happened, without the time and the server. It may contain a client's text. */
+    /** Describes the event, without the time and the server. The text may contain strings that a client has chosen. */
     String describe();
 
     /** Adds the fields that only this type has. */
     void addFields(Map<String, Object> fields);
 
-    /** The length of the strings that a client can influence. */
+    /** Returns the total length of the strings that a client can influence. */
     default int textChars() {
         return 0;
     }

@@ -25,10 +25,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files {@code dataDir/session-journal/journal.N}. Lines go to the file with the highest number, and the oldest files are deleted to keep the
- * size limit. Nothing is synced to disk.
+ * The files {@code dataDir/session-journal/journal.N}. Lines go to the file with the highest number, and the oldest files are deleted to
+ * stay within the size limit. Nothing is synced to disk.
  *
- * <p>Each append looks at the directory again, so an operator may delete any file at any time. One thread at a time may append.
+ * <p>Each append lists the directory again, so an operator may delete any file at any time. One thread at a time may append.
  */
 public record JournalFiles(Path dataDir, long bytesMax) {
 
@@ -79,7 +79,7 @@ public record JournalFiles(Path dataDir, long bytesMax) {
     }
 
     private void appendPiece(ByteArrayOutputStream piece) throws IOException {
-        long bytes = piece.size() + 1L; // A torn line may need its line feed.
+        long bytes = piece.size() + 1L; // One extra byte, for the line feed after a torn line.
         NavigableMap<Long, Path> files = list(dataDir);
         long number = files.isEmpty() ? 1 : files.lastKey();
         Path newest = files.get(number);

@@ -14,17 +14,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Searches the files of a journal for the events of some sessions, in one pass. The server may be writing them. The memory depends on the number of
- * sessions, and not on the files. Owned by the calling thread.
+ * Searches the files of a journal for the events of some sessions, in one pass. The server may be writing the files meanwhile. Memory use
+ * depends on the number of sessions, not on the size of the files. Owned by the calling thread.
  */
 public final class JournalReader {
 
-    /** The sessions of a search share this many events, but each gets at least {@link #SESSION_EVENTS_MIN}. */
+    /** The number of events that a search returns, divided among its sessions. Each session gets at least {@link #SESSION_EVENTS_MIN}. */
     private static final int SESSION_EVENTS = 400;
 
     private static final int SESSION_EVENTS_MIN = 8;
 
-    /** A session's first events tell where it came from. Its other events are the newest. */
+    /** A session's first events are always kept, because they show where the client came from. After those, only the newest are kept. */
     private static final int FIRST_EVENTS = 2;
 
     private static final int SERVER_EVENTS_MAX = 4_000;

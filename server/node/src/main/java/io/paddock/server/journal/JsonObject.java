@@ -119,7 +119,7 @@ record JsonObject(Map<String, Object> values) {
         return as(Number.class, name, values.get(name)).doubleValue();
     }
 
-    /** A time or a duration. */
+    /** Returns a time or a duration in ms. */
     long ms(String name) {
         long ms = number(name);
         if (ms < -MS_MAX || ms > MS_MAX) {
@@ -132,7 +132,7 @@ record JsonObject(Map<String, Object> values) {
         return SessionId.parse(text("session"));
     }
 
-    /** Empty for a name that a later release has added. */
+    /** Returns the enum constant that a field names; empty for a name that a later release has added. */
     <T extends Enum<T>> Optional<T> constant(String name, T[] constants) {
         String text = text(name);
         return Stream.of(constants).filter(each -> nameOf(each).equals(text)).findFirst();

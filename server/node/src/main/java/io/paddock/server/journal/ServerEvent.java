@@ -2,7 +2,7 @@ package io.paddock.server.journal;
 
 import java.util.Map;
 
-/** What happened to the server itself, and may explain the end of any session. */
+/** An event of the server itself. Such an event may explain the end of any session. */
 public sealed interface ServerEvent extends JournalEvent {
 
     @Override
@@ -89,10 +89,10 @@ public sealed interface ServerEvent extends JournalEvent {
     }
 
     /**
-     * A pause has ended. It may have begun earlier than its duration says, by the interval at which the server checks.
+     * A pause has ended. It may have begun earlier than its duration implies, by up to the interval at which the server checks for pauses.
      *
      * @param thread the name of the thread that was late, or {@link #PROCESS}
-     * @param collectionMs the part that garbage collection took; only measured for the process
+     * @param collectionMs the part of the pause spent in garbage collection; measured only for a pause of the process
      */
     record Paused(long timeMs, long durationMs, String thread, long collectionMs) implements ServerEvent {
         public static final String PROCESS = "process";
@@ -124,9 +124,9 @@ public sealed interface ServerEvent extends JournalEvent {
     }
 
     /**
-     * The journal has lost events between two times.
+     * The journal has lost events between {@code sinceMs} and {@code timeMs}.
      *
-     * @param serverEvents the loss may include events of the server
+     * @param serverEvents true if the lost events may include {@link ServerEvent}s
      */
     record Dropped(long timeMs, long sinceMs, long count, boolean serverEvents) implements ServerEvent {
         static final String TYPE = "dropped";

@@ -5,7 +5,7 @@ import io.paddock.server.session.connection.DisconnectCause;
 import java.util.List;
 import java.util.Map;
 
-/** What a server saw of one session. */
+/** An event of one session, as observed by one server. */
 public sealed interface SessionEvent extends JournalEvent {
 
     /** An event of one connection. Each names the client, so that it is still useful if earlier events are lost. */
@@ -51,7 +51,7 @@ public sealed interface SessionEvent extends JournalEvent {
         }
     }
 
-    /** The client has all of these identities from now on. */
+    /** The client has authenticated. The event lists all identities that the client has from now on. */
     record Authenticated(long timeMs, long session, Client client) implements OfConnection {
         static final String TYPE = "authenticated";
 
@@ -77,10 +77,11 @@ public sealed interface SessionEvent extends JournalEvent {
     }
 
     /**
-     * A connection has ended.
+     * A connection has closed.
      *
      * @param lastPacketMs when the server read the client's last request or ping
-     * @param lastActiveMs until when the server counted the client as active; later than the last packet if the server had stopped reading the
+     * @param lastActiveMs the last time at which the server counted the client as active; later than the last packet if the server had
+     *     stopped reading the
      *     connection, or if the client was still receiving responses
      */
     record Disconnected(
@@ -113,7 +114,7 @@ public sealed interface SessionEvent extends JournalEvent {
         }
     }
 
-    /** A packet has arrived on an open connection after a silence that put the session at risk. */
+    /** A packet has arrived on an open connection after a gap that was long enough to put the session at risk. */
     record SilenceEnded(long timeMs, long session, long silentMs) implements SessionEvent {
         static final String TYPE = "silence_ended";
 
@@ -138,7 +139,7 @@ public sealed interface SessionEvent extends JournalEvent {
         }
     }
 
-    /** The client tried to resume the session. */
+    /** The server has refused a client's attempt to resume the session. */
     record Refused(long timeMs, long session, String address, ConnectRefusal reason) implements SessionEvent {
         static final String TYPE = "refused";
 
@@ -192,7 +193,7 @@ public sealed interface SessionEvent extends JournalEvent {
     /**
      * This server has applied the transaction that ends the session.
      *
-     * @param byClient the transaction has the cxid of a client's request
+     * @param byClient true if the transaction has the cxid of a client's request
      */
     record Ended(long timeMs, long session, long zxid, boolean byClient, Ephemerals deleted) implements SessionEvent {
         static final String TYPE = "ended";

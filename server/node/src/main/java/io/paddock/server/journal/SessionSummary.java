@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 public record SessionSummary(List<OfConnection> connections, Ending ending) {
 
     public enum Ending {
-        /** The session is open, or no journal has its end. */
+        /** The session is open, or no journal records its end. */
         NONE,
         CLOSED,
         EXPIRED,
         CLOSED_BY_OPERATOR
     }
 
-    /** A session that no journal knows is absent from the result. */
+    /** Returns the summaries by session id. A session that appears in no journal is absent from the result. */
     public static Map<Long, SessionSummary> of(Collection<Excerpt> excerpts) {
         Map<Long, SessionSummary> summaries = new HashMap<>();
         excerpts.stream()
@@ -44,7 +44,7 @@ public record SessionSummary(List<OfConnection> connections, Ending ending) {
         return summaries;
     }
 
-    /** Takes the events of one session, in the order in which they happened. */
+    /** Summarizes the events of one session, which must be in chronological order. */
     public static SessionSummary of(List<JournalEvent> events) {
         List<OfConnection> connections = only(OfConnection.class, events).toList();
         // A client's close and an expiry can both become transactions. The first one ends the session.

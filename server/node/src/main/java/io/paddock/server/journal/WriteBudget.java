@@ -4,8 +4,8 @@ import io.paddock.server.journal.JournalEvent.Priority;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many bytes the events of one priority may add to the journal: a burst, and twice as much per hour. The bursts of all priorities add up to
- * less than half of the journal, so no load can overwrite the last half hour. Owned by the thread that writes.
+ * Limits the bytes that the events of one priority may add to the journal: one burst, plus twice the burst size per hour. The bursts of all
+ * priorities add up to less than half of the journal, so no load can overwrite the last half hour. Owned by the thread that writes.
  */
 final class WriteBudget {
 
@@ -26,7 +26,7 @@ final class WriteBudget {
         this.refilledNanos = nowNanos;
     }
 
-    /** The last event may overdraw the budget, so that a dropped event need not be encoded. */
+    /** Whether any budget is left. The last event may overdraw the budget, so that the caller need not encode an event that is then dropped. */
     boolean isAvailable(long nowNanos) {
         bytes = Math.min(burstBytes, bytes + burstBytes * (double) (nowNanos - refilledNanos) / REFILL_NANOS);
         refilledNanos = nowNanos;
