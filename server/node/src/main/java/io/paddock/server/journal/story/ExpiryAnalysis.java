@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the client or the ensemble let a session expire. It rests on these facts:
+ * Decides whether the client or the ensemble caused a session to expire. The analysis relies on these facts:
  *
  * <ol>
- *   <li>The leader expires a session between one timeout, and one timeout plus a tick, after the last heartbeat that it knows of. That time is the
- *       <em>window</em>.
+ *   <li>The leader expires a session between one timeout, and one timeout plus a tick, after the last heartbeat that it knows of. The
+ *       period from that heartbeat to the expiry is the <em>window</em>.
  *   <li>A client pings at least every 1/3 of its timeout. So a silence above 2/3 is abnormal, and a server that fails for less than 1/3 cannot cause
  *       an expiry.
  *   <li>Time without a working leader does not count against a session. So only the client's own server can cause an expiry.
@@ -128,7 +128,10 @@ final class ExpiryAnalysis {
                 : clientGone("its connection ended when " + server + " crashed");
     }
 
-    /** A server cannot check a password without its secret, so anyone can cause such a refusal. Only the client's own host shows that it was the client. */
+    /**
+     * Any client can cause an unknown-secret refusal, because a server cannot check a password without its secret. So the refusal is
+     * attributed to the session's client only if it came from that client's host.
+     */
     private Optional<Verdict> wrongSecret() {
         List<RecordedEvent<Refused>> refusals = journals.events(Refused.class)
                 .filter(seen -> seen.event().reason() == ConnectRefusal.UNKNOWN_SECRET)
@@ -216,7 +219,10 @@ final class ExpiryAnalysis {
         return last.server().lostMs(window, Trouble.values()) - leaderlessMs() >= timeoutMs / 3;
     }
 
-    /** How long no running server had a leader. Without the leader's journal, the others may only have been cut off. */
+    /**
+     * Returns how long no running server had a leader. Returns 0 without the leader's journal, because the others may only have been cut
+     * off from it.
+     */
     private long leaderlessMs() {
         if (journals.events(Expired.class).findAny().isEmpty()) {
             return 0;
@@ -228,7 +234,7 @@ final class ExpiryAnalysis {
         return window.lengthMs() - window.coveredMs(served);
     }
 
-    /** The longest time in which the connection was open and the server would have read a packet. It must reach into the window. */
+    /** Returns the longest time without a packet while the connection was open and the server was not paused. It must overlap the window. */
     private long longestSilenceMs() {
         Timeline server = last.server();
         Stream<Span> ended = server.events(SilenceEnded.class)
@@ -251,7 +257,7 @@ final class ExpiryAnalysis {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Returns what the server did during the window; empty if it had no trouble. */
+    /** Describes the server's outages during the window; empty if it had none. */
     private String troubles(Timeline server) {
         List<String> parts = new ArrayList<>();
         for (Trouble trouble : Trouble.values()) {

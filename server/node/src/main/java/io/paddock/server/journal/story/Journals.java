@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The journals of all servers on one clock: that of the server that expired the session, or else of the first server.
+ * The journals of all servers, aligned to one reference clock. That is the clock of the server that expired the session, or else of the
+ * first server.
  *
- * @param clockOf the name of that server; null if no server answered
+ * @param clockOf the name of that server; null if no server responded
  */
 record Journals(List<Timeline> servers, List<ServerReport> missing, String clockOf) {
 
-    /** A smaller difference is not worth changing the times, which operators compare with the servers' logs. */
+    /** Smaller clock differences are not corrected, because operators compare the times with the servers' logs. */
     static final long CLOCK_TOLERANCE_MS = 100;
 
     /** An event with the server that recorded it. */
@@ -42,14 +43,14 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
                 reference == null ? null : reference.name());
     }
 
-    /** Only a difference that the measurement proves is corrected. */
+    /** Returns the correction for a server's times. Only a difference that exceeds the measurement error is corrected. */
     private static long shiftMs(ServerReport server, ServerReport reference) {
         long behindMs = reference.clockAheadMs() - server.clockAheadMs();
         long errorMs = reference.clockErrorMs() + server.clockErrorMs();
         return Math.abs(behindMs) > Math.max(errorMs, CLOCK_TOLERANCE_MS) ? behindMs : 0;
     }
 
-    /** Oldest first. Events of one server at the same time keep their order. */
+    /** Returns the events of all servers, oldest first. Events of one server with the same time keep their order. */
     <T extends JournalEvent> Stream<RecordedEvent<T>> events(Class<T> type) {
         return servers.stream()
                 .flatMap(server -> server.events(type).map(event -> new RecordedEvent<>(server, event)))
@@ -60,7 +61,7 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
         return missing.isEmpty() && servers.stream().allMatch(server -> server.isComplete(during));
     }
 
-    /** By how much this server's times may differ from the clock of the story, as far as the clocks show now. */
+    /** Returns by how much this server's times may differ from the reference clock, judging by the clocks' current difference. */
     long clockErrorMs(Timeline server) {
         ServerReport reference = servers.stream()
                 .map(Timeline::report)
@@ -76,7 +77,7 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
                 + server.report().clockErrorMs();
     }
 
-    /** What a reader must know about gaps and clocks. */
+    /** Returns notes for the reader on gaps in the journals and on clock differences. */
     List<String> notes(Span life) {
         List<String> notes = new ArrayList<>();
         missing.forEach(each -> notes.add("The journal of " + each.name() + " is missing: " + each.problem() + "."));

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The time between two moments. */
+/** A time interval. */
 record Span(long fromMs, long toMs) {
 
     long lengthMs() {
@@ -23,12 +23,12 @@ record Span(long fromMs, long toMs) {
         return new Span(fromMs, Math.min(toMs, ms));
     }
 
-    /** How much of this span the others cover. They may overlap. */
+    /** Returns how much of this span the other spans cover. They may overlap. */
     long coveredMs(List<Span> others) {
         return lengthMs() - without(others).stream().mapToLong(Span::lengthMs).sum();
     }
 
-    /** Returns the parts of this span that the others do not cover. Some may have no length. */
+    /** Returns the parts of this span that the other spans do not cover. Some parts may be empty. */
     List<Span> without(List<Span> others) {
         List<Span> parts = new ArrayList<>();
         long reachedMs = fromMs;

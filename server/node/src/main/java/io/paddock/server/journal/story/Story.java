@@ -22,13 +22,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The life of one session, merged from the journals of all servers. Its strings may contain a client's text.
+ * The history of one session, merged from the journals of all servers. Its strings may contain text that a client has chosen.
  *
  * @param address the client's last known address, or null
  * @param timeoutMs 0 if it is unknown
- * @param ephemerals those that the session owns, or those that were deleted at its end
+ * @param ephemerals the ephemeral znodes that the session owns, or that were deleted when it ended
  * @param verdict null unless the session has expired
- * @param notes on gaps in the journals, and on the servers' clocks
+ * @param notes remarks on gaps in the journals, and on the servers' clocks
  */
 public record Story(
         long session,
@@ -41,7 +41,7 @@ public record Story(
         Verdict verdict,
         List<String> notes) {
 
-    /** A long session can outlive many pauses and elections. The latest ones matter. */
+    /** A long session can outlive many pauses and elections. Only this many of the latest ones are shown. */
     private static final int SERVER_EVENTS_MAX = 40;
 
     public enum State {
@@ -49,7 +49,7 @@ public record Story(
         CLOSED,
         EXPIRED,
         CLOSED_BY_OPERATOR,
-        /** The session is not open, and no journal has its end. */
+        /** The session is not open, and no journal records its end. */
         UNKNOWN;
 
         public String key() {
@@ -69,7 +69,7 @@ public record Story(
         }
     }
 
-    /** Takes one report for each server of the ensemble, from a search for this session alone. */
+    /** Builds the story. Needs one report for each server of the ensemble, each from a search for only this session. */
     public static Story of(long session, List<ServerReport> reports) {
         Journals journals = Journals.of(reports);
         List<RecordedEvent<SessionEvent>> own =
@@ -117,7 +117,10 @@ public record Story(
                 notes);
     }
 
-    /** Each server applies the same transaction. The leader's entry is preferred, because it is sure to follow the leader's decision. */
+    /**
+     * Each server applies the same transaction. The leader's entry is preferred, because its time is certain to be after the leader's
+     * decision.
+     */
     private static Optional<RecordedEvent<Ended>> endOf(Journals journals) {
         return journals.events(Ended.class)
                 .min(Comparator.comparingLong(
@@ -126,7 +129,10 @@ public record Story(
                                 seen.server().events(Expired.class).findAny().isEmpty()));
     }
 
-    /** A server without a leader may have missed the end. A server with a leader overrules an expiry that was never committed. */
+    /**
+     * Returns the session's ephemerals if it is open. A server without a leader may have missed the session's end. If a server with a
+     * leader reports the session as open, that overrides an expiry that was never committed.
+     */
     private static Optional<Ephemerals> ifOpen(long session, Journals journals, SessionSummary summary) {
         boolean anyHasLeader = journals.servers().stream()
                 .anyMatch(server -> server.excerpt().live().hasLeader());
@@ -188,7 +194,7 @@ public record Story(
         return lines;
     }
 
-    /** A pause of the process also delays each of its threads. */
+    /** Whether to show a server event. A thread's pause is hidden if it mostly overlaps a pause of the process, which delays every thread. */
     private static boolean isShown(Timeline server, ServerEvent event, Span life) {
         if (!(event instanceof Paused pause)) {
             return life.contains(server.timeOf(event)) && server.timeOf(event) > life.fromMs();
@@ -197,7 +203,7 @@ public record Story(
         return span.touches(life) && (pause.isOfProcess() || 2 * server.processPausedMs(span) < span.lengthMs());
     }
 
-    /** The story as JSON. */
+    /** Returns the story as JSON fields. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("session", SessionId.text(session));

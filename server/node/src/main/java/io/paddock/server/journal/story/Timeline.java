@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One server's journal on the clock of the story, with the times in which the server could not keep a session alive. Immutable. */
+/**
+ * One server's journal on the reference clock of {@link Journals}, with the periods in which the server could not keep a session alive.
+ * Immutable.
+ */
 final class Timeline {
 
     enum Trouble {
@@ -21,17 +24,17 @@ final class Timeline {
         DOWN
     }
 
-    /** After a crash, the span begins at the server's last known event. */
+    /** A period of one kind of outage. After a crash, the span begins at the server's last known event. */
     record Outage(Trouble trouble, Span span) {}
 
     private final ServerReport report;
     private final long shiftMs;
     private final List<Outage> outages = new ArrayList<>();
     private final List<Span> processPauses = new ArrayList<>();
-    /** A pause of an event loop is not among these, because the session clock keeps running. */
+    /** The periods in which the session clock was stopped. A pause of an event loop is not included, because the session clock keeps running. */
     private final List<Span> clockStops = new ArrayList<>();
 
-    /** @param shiftMs what turns a time of this server into a time of the story */
+    /** @param shiftMs the offset that converts this server's times to the reference clock */
     Timeline(ServerReport report, long shiftMs) {
         this.report = report;
         this.shiftMs = shiftMs;
@@ -107,7 +110,7 @@ final class Timeline {
         return excerpt().events().stream().filter(type::isInstance).map(type::cast);
     }
 
-    /** How long the server had one of these troubles during the span. */
+    /** Returns how long the server had any of these kinds of outage during the span. */
     long lostMs(Span during, Trouble... troubles) {
         return during.coveredMs(outages.stream()
                 .filter(outage -> List.of(troubles).contains(outage.trouble))
@@ -124,7 +127,7 @@ final class Timeline {
         return during.coveredMs(processPauses);
     }
 
-    /** Whether the journal would show each pause and leader change of the span. */
+    /** Whether the journal would show every pause and leader change during the span. */
     boolean hasServerEvents(Span during) {
         return excerpt().live().enabled()
                 && excerpt().beginMs() != Excerpt.NEVER
@@ -132,7 +135,7 @@ final class Timeline {
                 && losses(during).noneMatch(Dropped::serverEvents);
     }
 
-    /** Whether the journal would show each connection of the span too. */
+    /** Whether the journal would also show every connection during the span. */
     boolean isComplete(Span during) {
         return hasServerEvents(during)
                 && excerpt().corruptLines() == 0

@@ -9,7 +9,7 @@ import java.util.Map;
  * Why a session expired.
  *
  * @param summary the conclusion, in a few sentences
- * @param lastPacket null if no journal has it
+ * @param lastPacket the client's last packet; null if no journal has it
  * @param evidence the facts behind the conclusion, one sentence each
  */
 public record Verdict(Cause cause, String summary, LastPacket lastPacket, List<String> evidence) {
@@ -19,7 +19,7 @@ public record Verdict(Cause cause, String summary, LastPacket lastPacket, List<S
         CLIENT_SILENT,
         /** The connection ended, and the client did not reconnect although its server was available. */
         CLIENT_GONE,
-        /** The client's server was unavailable, refused the client, or did not pass its heartbeats on. */
+        /** The client's server was unavailable, refused the client, or did not forward its heartbeats to the leader. */
         ENSEMBLE,
         UNDECIDED
     }

@@ -1,6 +1,6 @@
 /**
- * Merges the servers' journals into the story of one session, and explains an expiry. {@code paddock session} and the console both show
- * {@link io.paddock.server.journal.story.Story}.
+ * Merges the servers' journals into the history of one session, and explains an expiry. {@code paddock session} and the console both show
+ * the resulting {@link io.paddock.server.journal.story.Story}.
  *
  * <p>The classes do no I/O and read no clock. <b>Uses:</b> {@code journal}, and {@code session} for the causes of disconnections.
  */
