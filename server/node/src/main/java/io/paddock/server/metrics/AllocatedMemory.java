@@ -58,7 +58,7 @@ final class AllocatedMemory implements AutoCloseable {
         });
     }
 
-    /** Whoever embeds a server may go on without it. */
+    /** Removes the GC listeners, because an application that embeds a server may keep running after the server has closed. */
     @Override
     public void close() {
         ManagementFactory.getGarbageCollectorMXBeans().forEach(collector -> {

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
  */
 final class GaugeReadCache {
 
-    private final IdentityHashMap<Supplier<?>, Object> answers = new IdentityHashMap<>();
+    private final IdentityHashMap<Supplier<?>, Object> values = new IdentityHashMap<>();
 
-    @SuppressWarnings("unchecked") // Each answer is that of its key.
+    @SuppressWarnings("unchecked") // Each value was produced by the supplier that is its key.
     <T> T of(Supplier<T> source) {
-        return (T) answers.computeIfAbsent(source, Supplier::get);
+        return (T) values.computeIfAbsent(source, Supplier::get);
     }
 }

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The heap that was in use after the last garbage collection of any generation. This is an upper bound on the live data at that time. Any thread.
+ * The heap that was in use after the last garbage collection of any generation. This is an upper bound on the live data at that time.
+ * Thread-safe.
  *
  * <p>{@link MemoryPoolMXBean#getCollectionUsage} would miss a leak: G1 on Java 17 updates it for the old generation only in mixed and full collections,
  * and a heap that fills with live data has none of those until it is full.
@@ -34,7 +35,10 @@ public final class HeapAfterCollection {
         return collector.endsWith(" Pauses") || collector.equals("G1 Concurrent GC");
     }
 
-    /** Returns the present usage if that is lower, and before the first collection. */
+    /**
+     * Returns the heap in use after the last collection. Returns the current usage instead if that is lower, or if there was no collection
+     * yet.
+     */
     public static long bytes() {
         GcInfo last = null;
         for (GarbageCollectorMXBean collector : COLLECTORS) {

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * The JVM metrics that dashboards expect, with the names and labels of the Prometheus Java client (simpleclient_hotspot
- * 0.9). Each scrape queries the JVM. Only {@link AllocatedMemory} does any work between scrapes. Any thread.
+ * 0.9). Each scrape queries the JVM. Only {@link AllocatedMemory} does any work between scrapes. Thread-safe.
  */
 public final class JvmFamilies implements AutoCloseable {
 
@@ -101,7 +101,7 @@ public final class JvmFamilies implements AutoCloseable {
         families.add(Family.gauge("jvm_threads_deadlocked", count(threads.findDeadlockedThreads())));
         families.add(Family.gauge("jvm_threads_deadlocked_monitor", count(threads.findMonitorDeadlockedThreads())));
         Map<Thread.State, Long> states = Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
-                .filter(Objects::nonNull) // It has ended meanwhile.
+                .filter(Objects::nonNull) // Null for a thread that has exited meanwhile.
                 .collect(Collectors.groupingBy(ThreadInfo::getThreadState, Collectors.counting()));
         families.add(byLabel(
                 "jvm_threads_state",

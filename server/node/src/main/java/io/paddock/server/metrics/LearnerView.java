@@ -5,10 +5,10 @@ import java.net.InetSocketAddress;
 /**
  * The connection of a follower or an observer to this server.
  *
- * @param establishedMs wall clock
- * @param queuedBytes in the queue or in the socket's buffer
- * @param requests that the learner forwarded for its clients
- * @param lastZxid the last one sent to the learner; -1 if there was none
+ * @param establishedMs the wall-clock time at which the connection opened
+ * @param queuedBytes the bytes in the queue or in the socket's buffer
+ * @param requests the number of requests that the learner forwarded for its clients
+ * @param lastZxid the last zxid sent to the learner; -1 if there was none
  */
 public record LearnerView(
         long sid,

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Allows one log line per cause and interval, and counts the lines that it suppresses. Any thread.
+ * Allows one log line per cause and interval, and counts the lines that it suppresses. Thread-safe.
  *
  * <p>A cause can contain remote input, so the number of causes is limited. While that many causes have a recent line, all further
  * causes count as one. An interval therefore has at most {@code causesMax + 1} lines.
@@ -45,12 +45,12 @@ public final class LogLimiter {
         this(10, " (and %s more of this kind since the last line)", causesMax);
     }
 
-    /** For a single cause. */
+    /** Allows one line per interval, for a single cause. */
     public LogLimiter(long intervalSeconds, String suffixFormat) {
         this(intervalSeconds, suffixFormat, 0);
     }
 
-    /** The suffix ends a line that follows suppressed lines, and {@code %s} is their number. */
+    /** The suffix is appended to a line that follows suppressed lines. In its format, {@code %s} is the number of those lines. */
     public LogLimiter(long intervalSeconds, String suffixFormat, int causesMax) {
         this.intervalNanos = TimeUnit.SECONDS.toNanos(intervalSeconds);
         this.suffixFormat = suffixFormat;
@@ -75,7 +75,7 @@ public final class LogLimiter {
         }
     }
 
-    /** {@link #tryLog(Object, long)} for a single cause. */
+    /** Like {@link #tryLog(Object, long)}, for a single cause. */
     public String tryLog(long nowNanos) {
         return tryLog(SINGLE_CAUSE, nowNanos);
     }

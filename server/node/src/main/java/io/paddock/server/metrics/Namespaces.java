@@ -5,19 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The first components of paths as text, without making the text anew for each request: the latest ones are kept, as many
- * as have different hashes. Owned by one thread.
+ * Converts the first component of a path to a string. A small direct-mapped cache avoids creating a new string for each request. Owned by
+ * one thread.
  */
 public final class Namespaces {
 
-    private static final int KEPT = 256;
+    private static final int SLOTS = 256;
 
-    /** Without the slashes around it. */
-    private final byte[][] names = new byte[KEPT][];
+    /** The cached components in UTF-8, without the surrounding slashes. */
+    private final byte[][] names = new byte[SLOTS][];
 
-    private final String[] texts = new String[KEPT];
+    private final String[] texts = new String[SLOTS];
 
-    /** Null for the root and for what does not begin with a slash. */
+    /** Returns the first component, or null for the root and for a path that does not start with a slash. */
     public String of(Path path) {
         byte[] utf8 = path.utf8();
         if (utf8.length < 2 || utf8[0] != '/') {
@@ -28,7 +28,7 @@ public final class Namespaces {
         while (end < utf8.length && utf8[end] != '/') {
             hash = 31 * hash + utf8[end++];
         }
-        int slot = (hash ^ hash >>> 8 ^ hash >>> 16) & KEPT - 1;
+        int slot = (hash ^ hash >>> 8 ^ hash >>> 16) & SLOTS - 1;
         byte[] name = names[slot];
         if (name == null || !Arrays.equals(name, 0, name.length, utf8, 1, end)) {
             names[slot] = Arrays.copyOfRange(utf8, 1, end);

@@ -31,7 +31,7 @@ final class ProcessFamilies {
         }
     }
 
-    /** Linux says {@code VmRSS:     123456 kB}. */
+    /** Parses lines such as {@code VmRSS:     123456 kB}. */
     private static void addMemory(List<Family> families) {
         try {
             for (String line : Files.readAllLines(STATUS, StandardCharsets.ISO_8859_1)) {
@@ -42,7 +42,7 @@ final class ProcessFamilies {
                 }
             }
         } catch (IOException unreadable) {
-            // As on a platform without this file.
+            // Omit the metrics, as on a platform without this file.
         }
     }
 
