@@ -1,4 +1,4 @@
-/** What the client and the server share. The server may be on the class path, so all packages are exported to everybody. */
+/** The code that the client and the server share. The server may be on the class path, so all exports are unqualified. */
 open module io.paddock.common {
     requires java.naming;
     requires java.security.jgss;

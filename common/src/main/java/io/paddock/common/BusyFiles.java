@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Renames and deletes like {@link Files}. Windows refuses both while another program, such as a virus scanner, has the file open. There each method
- * retries for 10 s, so an event loop must not call it. Other systems get one attempt. Not public API.
+ * Renames and deletes files like {@link Files}. Windows refuses both while another program, such as a virus scanner, has the file open. On
+ * Windows, each method therefore retries for 10 s, so an event loop must not call it. On other systems, it makes one attempt. Not public
+ * API.
  */
 public final class BusyFiles {
     private static final long LIMIT_MS = Platform.WINDOWS ? 10_000 : 0;
@@ -53,7 +54,10 @@ public final class BusyFiles {
         }
     }
 
-    /** An open target of a rename gives "access denied". A sharing violation has no subclass, and its message is localized. */
+    /**
+     * True if another program may have the file open. Windows reports an open rename target as "access denied". A sharing violation has no
+     * exception subclass, and its message is localized.
+     */
     private static boolean mayBeBusy(FileSystemException failure) {
         return failure instanceof AccessDeniedException || failure.getClass() == FileSystemException.class;
     }

@@ -2,7 +2,7 @@ package io.paddock.common;
 
 import java.io.IOException;
 
-/** No TCP connection was established. Java has the same exception classes for some failures before and after that point. */
+/** Signals that no TCP connection was established. Java uses the same exception classes for some failures before and after connecting. */
 public final class ConnectFailure extends IOException {
     private static final long serialVersionUID = 1L;
 

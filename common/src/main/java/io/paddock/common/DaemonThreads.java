@@ -27,7 +27,7 @@ public final class DaemonThreads {
         return thread;
     }
 
-    /** Returns when no thread is alive or the condition is false, and at once if the caller is one of the threads. */
+    /** Waits until all threads have exited or the condition becomes false. Returns at once if the caller is one of the threads. */
     public void awaitExitWhile(BooleanSupplier condition) throws InterruptedException {
         for (Thread next = nextToAwait(); next != null && condition.getAsBoolean(); next = nextToAwait()) {
             next.join(CHECK_MS);

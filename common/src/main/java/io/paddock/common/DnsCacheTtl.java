@@ -17,15 +17,17 @@ public final class DnsCacheTtl {
 
     private DnsCacheTtl() {}
 
-    /** About a second from now on, unless the operator has said something else. */
+    /** Sets the cache times to 1 s, unless the operator has configured other values. */
     public static void shorten() {
         shorten("networkaddress.cache.ttl", null, "sun.net.inetaddr.ttl");
         shorten("networkaddress.cache.negative.ttl", "10", "sun.net.inetaddr.negative.ttl");
     }
 
     /**
-     * @param shipped the value that Java comes with: another one is the operator's
-     * @param property what can be set with {@code -D}. Java looks there only if the setting itself has no value
+     * Shortens one setting if it still has its default value.
+     *
+     * @param shipped the JDK's default; any other value was set by the operator
+     * @param property the equivalent system property, which Java reads only if the security setting has no value
      */
     private static void shorten(String setting, String shipped, String property) {
         if (Objects.equals(Security.getProperty(setting), shipped)) {

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 /** Replaces files so that a crash leaves either the old or the new content. The change is on disk when a method returns. Not public API. */
 public final class DurableFiles {
 
-    /** Linux follows as many. */
+    /** The number of symbolic links that Linux follows in one path. */
     private static final int LINKS_MAX = 40;
 
     private DurableFiles() {}
@@ -24,11 +24,11 @@ public final class DurableFiles {
         replace(file, content, file);
     }
 
-    /** The same, but the file gets the permissions of the model, if that exists. */
+    /** Like {@link #replace(Path, byte[])}, but the file gets the permissions of {@code model} if that file exists. */
     public static void replace(Path file, byte[] content, Path model) throws IOException {
         Path target = replacedFile(file);
         Path draft = target.resolveSibling(target.getFileName() + ".tmp");
-        BusyFiles.deleteIfExists(draft); // What a crash has left may be read-only.
+        BusyFiles.deleteIfExists(draft); // A temporary file left by a crash may be read-only.
         try {
             try (FileChannel out = Files.exists(model)
                     ? FilePermissions.createLike(model, draft)
@@ -45,7 +45,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Gives a file its final name in the same directory. The caller has synced its content. */
+    /** Renames a file to its final name in the same directory. The caller must have fsynced the content. */
     public static void rename(Path draft, Path file) throws IOException {
         BusyFiles.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         Path directory = file.toAbsolutePath().getParent();
@@ -75,7 +75,7 @@ public final class DurableFiles {
         return Unsupported.is(failure);
     }
 
-    /** Returns the name that {@link #replace} changes, which differs if the file is a link. */
+    /** Returns the path that {@link #replace} writes. It differs from {@code file} if that is a symbolic link. */
     public static Path replacedFile(Path file) throws IOException {
         Path target = file.toAbsolutePath();
         for (int links = 0; Files.isSymbolicLink(target); links++) {

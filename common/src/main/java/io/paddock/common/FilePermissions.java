@@ -41,7 +41,10 @@ public final class FilePermissions {
                 acl.isEmpty() ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[] {new WindowsAcl(acl)});
     }
 
-    /** Java has no API for POSIX ACLs, but a copy carries them along. A private directory hides the copy until it has its group and its ACL. */
+    /**
+     * Copies the model, because Java has no API for POSIX ACLs but preserves them in a copy. A private directory hides the copy until it has
+     * its group and its ACL.
+     */
     private static FileChannel createPosix(Path model, Path file) throws IOException {
         PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
         Path directory = Files.createTempDirectory(
@@ -73,12 +76,18 @@ public final class FilePermissions {
         }
     }
 
-    /** The group's bits limit every named entry of an ACL, so only then can an inherited entry give somebody more access. */
+    /**
+     * True if the group has a permission that other users lack. Only then can an inherited ACL entry grant extra access, because the group
+     * bits limit every named entry.
+     */
     private static boolean groupHasMoreThanOthers(PosixFileAttributes attributes) {
         return PosixFilePermissions.toString(attributes.permissions()).matches("...r..-..|....w..-.");
     }
 
-    /** The copy of a file without an ACL would inherit the default ACL. Java cannot remove that, so this needs the program that sets it. */
+    /**
+     * Runs {@code setfacl}, because Java cannot remove a default ACL. The copy of a file without an ACL would otherwise inherit the default
+     * ACL.
+     */
     private static void removeDefaultAcl(Path directory) {
         if (!Files.isExecutable(SETFACL)) {
             return;
@@ -86,10 +95,10 @@ public final class FilePermissions {
         ProcessBuilder setfacl =
                 new ProcessBuilder(SETFACL.toString(), "-k", directory.toString()).redirectErrorStream(true);
         try (InputStream output = setfacl.start().getInputStream()) {
-            output.readAllBytes(); // Waits for its end. It fails on a file system without ACLs, where nothing is
-            // inherited.
+            // Waits for setfacl to exit. It fails on a file system without ACLs, where nothing is inherited.
+            output.readAllBytes();
         } catch (IOException cannotStart) {
-            // A server that may not start programs must still be able to save its members.
+            // A server that is not allowed to start programs must still be able to save its membership.
         }
     }
 
@@ -117,7 +126,7 @@ public final class FilePermissions {
             file.setGroup(wanted.group());
             file.setOwner(wanted.owner());
         } catch (FileSystemException notPermitted) {
-            // Only root can give a file away. A server must still be able to replace root's zoo.cfg.
+            // Only root can change a file's owner. A server must still be able to replace root's zoo.cfg.
         }
         if (!wanted.permissions().equals(file.readAttributes().permissions())) { // Some mounts refuse every chmod.
             file.setPermissions(wanted.permissions());

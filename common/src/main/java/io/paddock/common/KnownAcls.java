@@ -13,7 +13,7 @@ final class KnownAcls {
 
     private static final int SLOTS = 64;
 
-    /** About 150 entries. With it all slots keep less than 4 MB. */
+    /** The size limit of a cached ACL, about 150 entries. It keeps the whole cache below 4 MB. */
     private static final int BYTES_MAX = 8 << 10;
 
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -23,7 +23,7 @@ final class KnownAcls {
 
     private KnownAcls() {}
 
-    /** As {@link Acl#readList}. */
+    /** Reads an ACL like {@link Acl#readList}, but returns the cached list if there is one. */
     static List<Acl> read(WireInput in) {
         int length = lengthOf(in.copy());
         if (length > BYTES_MAX) {
@@ -38,7 +38,7 @@ final class KnownAcls {
         return known.list;
     }
 
-    /** Throws what {@link #decode} would. */
+    /** Returns the encoded length of the ACL, or stops once it exceeds {@link #BYTES_MAX}. Throws the same exceptions as {@link #decode}. */
     private static int lengthOf(WireInput list) {
         int from = list.position();
         for (int left = list.int32(); left > 0 && list.position() - from <= BYTES_MAX; left--) {

@@ -25,7 +25,7 @@ public final class NettyVersions {
 
     private final Map<String, Set<String>> modulesByVersion = new TreeMap<>();
 
-    /** Reads the versions that this class loader sees. */
+    /** Reads the versions that are visible to this class loader. */
     public NettyVersions(ClassLoader loader) {
         String name = "META-INF/io.netty.versions.properties";
         try {
@@ -60,12 +60,12 @@ public final class NettyVersions {
         return modulesByVersion.keySet().stream().anyMatch(version -> version.startsWith(series + "."));
     }
 
-    /** Returns the error message for a class or method that Netty lacks. */
-    public String explain(Throwable failure, String cure) {
+    /** Returns the error message for a class or method that is missing from the application's Netty. */
+    public String explain(Throwable failure, String remedy) {
         String found = modulesByVersion.entrySet().stream()
                 .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
                 .collect(Collectors.joining(" and "));
         return "Paddock cannot use the application's Netty: found " + (found.isEmpty() ? "no version" : found) + ". "
-                + cure + ". Cause: " + failure;
+                + remedy + ". Cause: " + failure;
     }
 }

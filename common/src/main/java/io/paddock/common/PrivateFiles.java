@@ -58,7 +58,7 @@ public final class PrivateFiles {
         view.setOwner(owner);
         AclFileAttributeView acl =
                 Files.getFileAttributeView(path, AclFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-        if (acl != null) { // On Windows, ownership gives no right to read.
+        if (acl != null) { // On Windows, the owner has no implicit read access.
             List<AclEntry> entries = new ArrayList<>(acl.getAcl());
             entries.addAll(WindowsAcl.onlyFor(owner, Files.isDirectory(path)).value());
             acl.setAcl(entries);

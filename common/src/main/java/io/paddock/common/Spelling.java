@@ -3,12 +3,12 @@ package io.paddock.common;
 import java.util.Collection;
 import java.util.Locale;
 
-/** Guesses which known word was meant by an unknown one. */
+/** Suggests a known word for a misspelled word. */
 public final class Spelling {
 
     private Spelling() {}
 
-    /** The known word with the fewest changed letters (case aside), or null if none is near. The first of equals wins. */
+    /** Returns the known word with the smallest edit distance, ignoring case, or null if none is close. On a tie, returns the first. */
     public static String closest(String word, Collection<String> known) {
         String best = null;
         int bestDistance = 1 + Math.max(1, word.length() / 4);

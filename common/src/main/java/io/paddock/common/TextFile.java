@@ -21,49 +21,52 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * All of the text.
+     * Returns the whole text of the file.
      *
-     * @param plain the encoding of a file that does not show another one
-     * @throws CharacterCodingException if the file is not in that encoding; the message is a clause
+     * @param defaultCharset used unless the first bytes of the file indicate UTF-16
+     * @throws CharacterCodingException if the file is not valid in that encoding; the message is a clause for use in a longer message
      */
-    public static String read(Path file, Charset plain) throws IOException {
+    public static String read(Path file, Charset defaultCharset) throws IOException {
         try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            Charset charset = begin(in, plain);
+            Charset charset = begin(in, defaultCharset);
             return charset.newDecoder()
                     .decode(ByteBuffer.wrap(in.readAllBytes()))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new WrongEncoding(plain);
+            throw new WrongEncoding(defaultCharset);
         }
     }
 
-    /** The text as a properties file can hold it, which has no characters but those of ISO 8859-1: others become escapes. */
+    /** Escapes the characters outside ISO 8859-1, which a properties file cannot contain. */
     public static String forProperties(String text) {
         return escaped(text, 0xff);
     }
 
-    /** The text as the value of a property. Without letters beyond ASCII, which some take for UTF-8, as scripts do. */
+    /**
+     * Escapes the text for use as a property value. Also escapes all non-ASCII characters, because some readers, such as scripts, assume
+     * UTF-8.
+     */
     public static String propertyValue(String text) {
         return escaped(text.replace("\\", "\\\\"), 0x7e);
     }
 
-    private static String escaped(String text, int last) {
-        StringBuilder plain = new StringBuilder(text.length());
+    private static String escaped(String text, int highestUnescaped) {
+        StringBuilder result = new StringBuilder(text.length());
         text.chars().forEach(character -> {
-            if (character <= last) {
-                plain.append((char) character);
+            if (character <= highestUnescaped) {
+                result.append((char) character);
             } else {
-                plain.append(String.format("\\u%04x", character));
+                result.append(String.format("\\u%04x", character));
             }
         });
-        return plain.toString();
+        return result.toString();
     }
 
     /**
-     * The text of a stream whose first byte is not asked for before the first character is: somebody may wait for an answer
-     * before they write one, as at the other end of a pipe.
+     * Returns a reader that does not touch the stream until the first character is requested. The writer at the other end of a pipe may wait
+     * for output before it sends anything.
      */
-    public static Reader reader(InputStream in, Charset plain) {
+    public static Reader reader(InputStream in, Charset defaultCharset) {
         return new Reader() {
             private Reader text;
 
@@ -71,7 +74,7 @@ public final class TextFile {
             public int read(char[] to, int from, int length) throws IOException {
                 if (text == null) {
                     BufferedInputStream bytes = new BufferedInputStream(in);
-                    text = new InputStreamReader(bytes, begin(bytes, plain));
+                    text = new InputStreamReader(bytes, begin(bytes, defaultCharset));
                 }
                 return text.read(to, from, length);
             }
@@ -84,10 +87,10 @@ public final class TextFile {
     }
 
     /**
-     * The encoding of the text that begins here. A byte order mark is taken from the stream, nothing else. Does not wait for
-     * more than the first line, so that it may be asked about a pipe.
+     * Detects the encoding of the text at the current position, and consumes only a byte order mark. Never reads beyond the first line, so
+     * it is safe to use on a pipe.
      */
-    public static Charset begin(BufferedInputStream in, Charset plain) throws IOException {
+    public static Charset begin(BufferedInputStream in, Charset defaultCharset) throws IOException {
         in.mark(3);
         int first = in.read();
         int second = first < 0 || first == '\n' ? first : in.read();
@@ -98,14 +101,14 @@ public final class TextFile {
             return StandardCharsets.UTF_16LE;
         }
         if (first == 0xef && second == 0xbb && in.read() == 0xbf) {
-            return plain; // The rest is what it would be without the mark.
+            return defaultCharset; // Skip the mark, and decode the rest as if it were absent.
         }
         in.reset();
-        // No text has a NUL, but every other byte of one in UTF-16 is NUL as long as it is ASCII.
+        // Text contains no NUL characters, but every second byte of ASCII text in UTF-16 is NUL.
         if (first == 0 && second > 0) {
             return StandardCharsets.UTF_16BE;
         }
-        return first > 0 && second == 0 ? StandardCharsets.UTF_16LE : plain;
+        return first > 0 && second == 0 ? StandardCharsets.UTF_16LE : defaultCharset;
     }
 
     /** The bytes are not valid text in the expected encoding. */

@@ -36,11 +36,11 @@ public final class TimeText {
     private TimeText() {}
 
     /**
-     * Returns ms since 1970, or throws {@link IllegalArgumentException} with a message for the user.
+     * Returns the time in ms since 1970, or throws {@link IllegalArgumentException} with a message for the user.
      *
-     * @param name of the option or parameter
-     * @param now its zone applies to a time that names none
-     * @param exact refuses a local time that a clock change skips or repeats; otherwise the offset before the change applies
+     * @param name the name of the option or parameter, for the message
+     * @param now the current time; its zone applies if the text has no zone
+     * @param exact if true, rejects a local time that a clock change skips or repeats; if false, uses the offset before the change
      */
     public static long parse(String name, String text, ZonedDateTime now, boolean exact) {
         try {
@@ -84,7 +84,10 @@ public final class TimeText {
         }
     }
 
-    /** A zone name such as CST has several meanings. The local one wins; otherwise all must agree. */
+    /**
+     * Parses the text in one format. A zone name such as CST is ambiguous: the local zone takes precedence, and otherwise all matching zones
+     * must give the same time.
+     */
     private static Stream<? extends TemporalAccessor> read(String text, SimpleDateFormat format, ZoneId zone) {
         format.applyPattern(withPlainSpaces(format.toPattern()));
         List<Instant> times = printedAs(text, format, zone).toList();
@@ -99,7 +102,10 @@ public final class TimeText {
         return times.size() == 1 ? times.stream() : Stream.empty();
     }
 
-    /** The forms of stat, JMX and the snapshot toolkit; of the log toolkit; and of a purge. */
+    /**
+     * Returns ZooKeeper's time formats. The first is used by stat, JMX and the snapshot toolkit, the second by the log toolkit, and the
+     * third by a purge.
+     */
     private static Stream<SimpleDateFormat> zooKeeperFormats() {
         return Stream.of(Locale.getDefault(Locale.Category.FORMAT), Locale.US)
                 .flatMap(locale -> Stream.of(
@@ -109,11 +115,11 @@ public final class TimeText {
                 .map(SimpleDateFormat.class::cast);
     }
 
-    /** Returns the time that a machine in this zone prints as the text, if there is one. */
+    /** Returns the time that a machine in this zone would print as {@code text}, if there is one. */
     private static Stream<Instant> printedAs(String text, DateFormat format, ZoneId zone) {
         format.setTimeZone(TimeZone.getTimeZone(zone));
         Date date = format.parse(text, new ParsePosition(0));
-        format.setTimeZone(TimeZone.getTimeZone(zone)); // Parsing may have changed it.
+        format.setTimeZone(TimeZone.getTimeZone(zone)); // Parsing may have changed the format's time zone.
         return date != null && format.format(date).equals(text) ? Stream.of(date.toInstant()) : Stream.empty();
     }
 

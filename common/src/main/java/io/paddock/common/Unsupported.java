@@ -31,9 +31,9 @@ final class Unsupported {
                 "Operation not supported", // ENOTSUP, EOPNOTSUPP
                 "Not supported", // ENOTSUP of musl
                 "Function not implemented", // ENOSYS
-                "Inappropriate ioctl for device")); // ENOTTY, for macOS' way to force
+                "Inappropriate ioctl for device")); // ENOTTY, from the fsync call on macOS
         try (FileChannel noFile = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.READ)) {
-            noFile.force(true); // Linux: EINVAL, as for a directory that cannot be forced.
+            noFile.force(true); // Fails with EINVAL on Linux, like an unsupported directory fsync.
         } catch (IOException e) {
             if (e.getClass() == IOException.class && e.getMessage() != null) {
                 messages.add(e.getMessage());

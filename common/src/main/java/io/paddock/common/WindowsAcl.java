@@ -13,7 +13,10 @@ import java.util.Set;
 
 /** The access control list that a new file gets instead of its directory's. */
 record WindowsAcl(List<AclEntry> value) implements FileAttribute<List<AclEntry>> {
-    /** A directory passes its list on: Windows lets a user open a file without any right to its directory. */
+    /**
+     * Returns an ACL that grants access only to this user. A directory's ACL is inheritable, because Windows lets a user open a file without
+     * any right to its directory.
+     */
     static WindowsAcl onlyFor(UserPrincipal user, boolean directory) {
         return new WindowsAcl(List.of(AclEntry.newBuilder()
                 .setType(AclEntryType.ALLOW)
@@ -23,7 +26,10 @@ record WindowsAcl(List<AclEntry> value) implements FileAttribute<List<AclEntry>>
                 .build()));
     }
 
-    /** The property {@code user.name} lacks the domain, and in a service it may name the computer. */
+    /**
+     * Returns the user of this process. {@code user.name} is only a fallback: it lacks the domain, and in a service it may name the
+     * computer.
+     */
     static UserPrincipal currentUser() throws IOException {
         String name = ProcessHandle.current().info().user().orElse(System.getProperty("user.name"));
         return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
