@@ -20,8 +20,8 @@ public final class DigestLoginModule implements LoginModule {
     private Object password;
 
     @Override
-    public void initialize(Subject of, CallbackHandler handler, Map<String, ?> shared, Map<String, ?> options) {
-        subject = of;
+    public void initialize(Subject newSubject, CallbackHandler handler, Map<String, ?> shared, Map<String, ?> options) {
+        subject = newSubject;
         user = options.get(USER_OPTION);
         password = options.get(PASSWORD_OPTION);
     }

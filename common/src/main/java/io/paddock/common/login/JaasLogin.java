@@ -22,16 +22,16 @@ import javax.security.sasl.SaslException;
  */
 public final class JaasLogin {
 
-    /** A ticket is renewed when so much of its time is over. */
+    /** The fraction of a ticket's lifetime after which it is renewed. */
     private static final double RENEWAL_AGE = 0.8;
 
-    /** What Java's module says when it has neither key nor ticket, and would ask a person. */
-    private static final Pattern WOULD_ASK =
+    /** Matches the error of Java's Kerberos module when it has neither a key nor a ticket, and would have to prompt the user. */
+    private static final Pattern NEEDS_PROMPT =
             Pattern.compile("No CallbackHandler available|Unable to obtain (password|Princi?pal)");
 
     private final JaasSection section;
 
-    /** Written by the one who renews, read by any. */
+    /** Written by the renewing thread, and read by any thread. */
     private volatile Subject subject;
 
     private JaasLogin(JaasSection section, Subject subject) {
@@ -39,7 +39,7 @@ public final class JaasLogin {
         this.subject = subject;
     }
 
-    /** Logs in. For Kerberos this may ask a KDC. The message of what it throws names section, file and reason. */
+    /** Runs the login modules, which may contact a KDC. The exception's message names the section, the file and the reason. */
     public static JaasLogin open(JaasSection section) throws LoginException {
         return new JaasLogin(section, login(section));
     }
@@ -50,7 +50,7 @@ public final class JaasLogin {
      */
     public static JaasLogin openToAccept(JaasSection section, Consumer<String> missingKey) throws LoginException {
         Subject subject = runModules(section);
-        if (hasOnlyEmptyTables(subject)) {
+        if (hasOnlyEmptyKeytabs(subject)) {
             missingKey.accept(section.missingKey());
         }
         return new JaasLogin(section, subject);
@@ -58,8 +58,8 @@ public final class JaasLogin {
 
     private static Subject login(JaasSection section) throws LoginException {
         Subject subject = runModules(section);
-        if (hasOnlyEmptyTables(subject)) {
-            throw noLogin(section, section.missingKey());
+        if (hasOnlyEmptyKeytabs(subject)) {
+            throw loginFailure(section, section.missingKey());
         }
         return subject;
     }
@@ -70,30 +70,33 @@ public final class JaasLogin {
             new LoginContext(section.name(), subject, null, section.configuration()).login();
         } catch (LoginException | SecurityException refused) {
             String why = String.valueOf(refused.getMessage());
-            throw noLogin(section, WOULD_ASK.matcher(why).lookingAt() ? section.missingKey() : why);
+            throw loginFailure(section, NEEDS_PROMPT.matcher(why).lookingAt() ? section.missingKey() : why);
         }
         return subject;
     }
 
-    private static LoginException noLogin(JaasSection section, String why) {
+    private static LoginException loginFailure(JaasSection section, String why) {
         return new LoginException("JAAS login failed for " + section.where() + ": " + why);
     }
 
-    /** With {@code isInitiator=false} Java looks into the table only when the first client comes. */
-    private static boolean hasOnlyEmptyTables(Subject subject) {
+    /**
+     * True if the only credentials are keytabs without the principal's key. With {@code isInitiator=false}, Java would not read the keytab
+     * until the first client connects.
+     */
+    private static boolean hasOnlyEmptyKeytabs(Subject subject) {
         Set<Object> secrets = subject.getPrivateCredentials();
         return !secrets.isEmpty()
                 && secrets.stream()
-                        .allMatch(secret -> secret instanceof KeyTab table
-                                && table.getPrincipal() != null
-                                && table.getKeys(table.getPrincipal()).length == 0);
+                        .allMatch(secret -> secret instanceof KeyTab keytab
+                                && keytab.getPrincipal() != null
+                                && keytab.getKeys(keytab.getPrincipal()).length == 0);
     }
 
     public JaasSection section() {
         return section;
     }
 
-    /** The Kerberos principal, {@code name/host@REALM}; null if this is a login by password. */
+    /** Returns the Kerberos principal, {@code name/host@REALM}, or null for password authentication. */
     public String principal() {
         return subject.getPrincipals(KerberosPrincipal.class).stream()
                 .map(Principal::getName)
@@ -105,12 +108,12 @@ public final class JaasLogin {
         return principal() != null;
     }
 
-    /** The user of a login by password; null if the section names none. */
+    /** Returns the user name for password authentication, or null if the section has none. */
     String user() {
         return first(subject.getPublicCredentials(String.class));
     }
 
-    /** The password of a login by password; null if the section has none. */
+    /** Returns the password, or null if the section has none. */
     String password() {
         return first(subject.getPrivateCredentials(String.class));
     }
@@ -120,7 +123,7 @@ public final class JaasLogin {
         return iterator.hasNext() ? iterator.next() : null;
     }
 
-    /** Carries something out as the one who is logged in. */
+    /** Runs the action as the authenticated subject. */
     public <T> T as(PrivilegedExceptionAction<T> action) throws SaslException {
         try {
             return Subject.doAs(subject, action);
@@ -132,7 +135,7 @@ public final class JaasLogin {
         }
     }
 
-    /** When the ticket is to be renewed, by the wall clock in ms; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the wall-clock time in ms at which the ticket should be renewed, or {@link Long#MAX_VALUE} if there is no ticket. */
     public long renewalMs() {
         KerberosTicket ticket = ticket();
         if (ticket == null || ticket.getEndTime() == null) {
@@ -144,7 +147,7 @@ public final class JaasLogin {
         return startMs + (long) (RENEWAL_AGE * (endMs - startMs));
     }
 
-    /** The ticket that buys others; null if there is none. */
+    /** Returns the ticket-granting ticket, or null if there is none. */
     private KerberosTicket ticket() {
         for (KerberosTicket ticket : subject.getPrivateCredentials(KerberosTicket.class)) {
             KerberosPrincipal server = ticket.getServer();
@@ -156,8 +159,8 @@ public final class JaasLogin {
     }
 
     /**
-     * Gets a new ticket: by the key table, or from the ticket cache if somebody has renewed that, or by renewing the ticket itself.
-     * If none of it works the old one stays.
+     * Obtains a new ticket from the keytab, or from the ticket cache if that has a newer ticket. Otherwise renews the current ticket. If
+     * that fails too, throws and keeps the current ticket.
      */
     public void renew() throws LoginException {
         KerberosTicket old = ticket();

@@ -18,7 +18,7 @@ import javax.security.auth.login.LoginException;
  */
 public final class JaasSection {
 
-    /** Names the file. */
+    /** The system property that names the JAAS file. */
     public static final String FILE_PROPERTY = "java.security.auth.login.config";
 
     private static final String ORIGINAL_DIGEST_MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule";
@@ -33,14 +33,14 @@ public final class JaasSection {
         this.modules = List.copyOf(modules);
     }
 
-    /** The section of this name in the configuration of this JVM; null if there is none. Throws if the file is of no use. */
+    /** Returns the section with this name in the JVM's JAAS configuration, or null if there is none. Throws if the JAAS file is unusable. */
     public static JaasSection find(String name) throws LoginException {
         AppConfigurationEntry[] found;
         try {
             found = modulesOf(name);
         } catch (SecurityException | IllegalArgumentException unusable) {
             if (file() == null) {
-                return null; // None is named, and Java has found none by itself.
+                return null; // No JAAS file is configured, and Java has found no default file.
             }
             throw new LoginException("The JAAS file " + file() + " cannot be used: " + reason(unusable));
         }
@@ -59,7 +59,7 @@ public final class JaasSection {
         return new JaasSection(name, where, modules);
     }
 
-    /** The JVM's configuration goes first, because an application may have installed its own. */
+    /** Tries the JVM's configuration first, because an application may have installed its own. */
     private static AppConfigurationEntry[] modulesOf(String section) throws LoginException {
         SecurityException unusable = null;
         try {
@@ -77,7 +77,7 @@ public final class JaasSection {
         return reencoded == null ? null : reencoded.getAppConfigurationEntry(section);
     }
 
-    /** A section of one user, for whom no file is needed. */
+    /** Returns a section with one user name and password. It needs no JAAS file. */
     public static JaasSection ofUser(String user, String password) {
         Map<String, String> options =
                 Map.of(DigestLoginModule.USER_OPTION, user, DigestLoginModule.PASSWORD_OPTION, password);
@@ -90,13 +90,16 @@ public final class JaasSection {
                         options)));
     }
 
-    /** The JAAS file of this JVM as its operator wrote it; null if none is named. */
+    /** Returns the configured name of the JVM's JAAS file, or null if there is none. */
     public static String file() {
         String file = System.getProperty(FILE_PROPERTY);
         return file != null && file.startsWith("=") ? file.substring(1) : file;
     }
 
-    /** Java quotes in brackets what it expected, and behind that the word that it found instead: that may be a password. */
+    /**
+     * Returns the parser's message up to the first closing bracket. Java quotes the expected token and then the actual token, which may be a
+     * password.
+     */
     private static String reason(Throwable unusable) {
         Throwable cause = unusable.getCause() == null ? unusable : unusable.getCause();
         String message = String.valueOf(cause.getMessage());
@@ -108,17 +111,19 @@ public final class JaasSection {
         return name;
     }
 
-    /** The login modules. Their options hold passwords. */
+    /** Returns the login modules. Their options contain passwords. */
     public List<AppConfigurationEntry> modules() {
         return modules;
     }
 
-    /** Where to look for it, for messages. */
+    /** Returns the origin of this section, for use in messages. */
     public String where() {
         return where;
     }
 
-    /** The users whom a server of DIGEST-MD5 lets in, with their passwords: options {@code user_<name>="<password>"}. */
+    /**
+     * Returns the users that a DIGEST-MD5 server accepts, with their passwords. They come from the options {@code user_<name>="<password>"}.
+     */
     public Map<String, String> users() {
         Map<String, String> users = new HashMap<>();
         for (AppConfigurationEntry module : modules) {
@@ -131,20 +136,20 @@ public final class JaasSection {
         return users;
     }
 
-    /** Why Kerberos has nothing to log in with, and what to do, as a clause. */
+    /** Returns a clause for an error message that explains why there are no Kerberos credentials, and what to do. */
     String missingKey() {
         for (AppConfigurationEntry module : modules) {
-            if (module.getOptions().get("keyTab") instanceof String table) {
-                return new File(table).canRead()
-                        ? "the keytab " + table + " has no key for "
+            if (module.getOptions().get("keyTab") instanceof String keytab) {
+                return new File(keytab).canRead()
+                        ? "the keytab " + keytab + " has no key for "
                                 + module.getOptions().get("principal") + "; klist -k lists its principals"
-                        : "the keytab " + table + " is missing, or the user of this process may not read it";
+                        : "the keytab " + keytab + " is missing, or the user of this process may not read it";
             }
         }
         return "there is no valid Kerberos ticket; run kinit or use a keytab (useKeyTab=true)";
     }
 
-    /** What the login modules are asked through. */
+    /** Returns a JAAS configuration that contains only this section. */
     Configuration configuration() {
         return new Configuration() {
             @Override
@@ -154,7 +159,7 @@ public final class JaasSection {
         };
     }
 
-    /** Without the options: they hold passwords. */
+    /** Omits the options, because they contain passwords. */
     @Override
     public String toString() {
         return where();

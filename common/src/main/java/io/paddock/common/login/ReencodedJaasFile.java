@@ -15,15 +15,15 @@ import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginException;
 
 /**
- * Reads a JAAS file that has a byte order mark or is in UTF-16. The JDK's parser takes the mark for part of the first section's
- * name, and it reads only from a URL. It therefore gets a UTF-8 copy in a temporary file that only this user can read.
+ * Reads a JAAS file that has a byte order mark or is in UTF-16. The JDK's parser treats the mark as part of the first section's name, and
+ * reads only from a URL. This class therefore gives it a UTF-8 copy in a temporary file that only this user can read.
  */
 final class ReencodedJaasFile {
 
     private ReencodedJaasFile() {}
 
     /**
-     * Returns null if the JDK's own result stands: the file is plain UTF-8, is not local, or cannot be read.
+     * Returns the parsed file, or null if the JDK's own result applies: the file is plain UTF-8, is not local, or cannot be read.
      *
      * @param name a path or URL; may be null
      * @throws SecurityException for a syntax error, as {@link Configuration#getConfiguration()} does

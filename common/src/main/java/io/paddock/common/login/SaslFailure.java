@@ -13,19 +13,19 @@ public final class SaslFailure {
     /** The JDK exports neither a type nor a code for this error of the KDC. */
     private static final String UNKNOWN_SERVER = "Server not found in Kerberos database";
 
-    private static final Pattern OF_KERBEROS = Pattern.compile("\\(Mechanism level: (.*)\\)$");
+    private static final Pattern KERBEROS_REASON = Pattern.compile("\\(Mechanism level: (.*)\\)$");
 
     private SaslFailure() {}
 
-    /** The reason, and what to do where that is known. */
+    /** Returns the reason for the failure, followed by advice if there is any. */
     public static String reason(Throwable failure) {
         Throwable deepest = failure;
         while (deepest.getCause() != null && !(deepest instanceof GSSException)) {
-            deepest = deepest.getCause(); // Below one of GSS are details of its encoding.
+            deepest = deepest.getCause(); // The causes of a GSSException only add encoding details.
         }
         String reason = deepest.getMessage() == null ? deepest.toString() : deepest.getMessage();
-        Matcher kerberos = OF_KERBEROS.matcher(reason);
-        return cut(kerberos.find() ? kerberos.group(1) : reason, REASON_MAX) + hint(reason);
+        Matcher kerberos = KERBEROS_REASON.matcher(reason);
+        return sanitize(kerberos.find() ? kerberos.group(1) : reason, REASON_MAX) + hint(reason);
     }
 
     /** True if the KDC does not know the server's principal. */
@@ -46,13 +46,13 @@ public final class SaslFailure {
         return "";
     }
 
-    /** A name that somebody else has given, fit for a line of a log. */
+    /** Returns a name from the remote side, quoted and sanitized for a log line. */
     public static String shown(String name) {
-        return "'" + cut(name, SHOWN_MAX) + "'";
+        return "'" + sanitize(name, SHOWN_MAX) + "'";
     }
 
-    /** Some reasons quote the other side, which may have sent anything. */
-    private static String cut(String text, int max) {
+    /** Truncates the text and replaces control characters. Some reasons quote the remote side, which may have sent anything. */
+    private static String sanitize(String text, int max) {
         StringBuilder shown = new StringBuilder();
         text.codePoints()
                 .limit(max)

@@ -27,11 +27,11 @@ public final class SaslInitiator {
     }
 
     /**
-     * Begins to log in.
+     * Starts a SASL exchange.
      *
-     * @param protocol of DIGEST-MD5: what the service is called there
-     * @param realm of DIGEST-MD5: fixed by the protocol, no host name
-     * @param service of GSSAPI: {@code name/host}, with or without {@code @REALM}
+     * @param protocol the service name for DIGEST-MD5
+     * @param realm the realm for DIGEST-MD5; a constant of the protocol, not a host name
+     * @param service the server's principal for GSSAPI: {@code name/host}, with or without {@code @REALM}
      */
     public static SaslInitiator begin(JaasLogin login, String protocol, String realm, String service)
             throws SaslException {
@@ -47,7 +47,7 @@ public final class SaslInitiator {
         String name = service.substring(0, slash);
         SaslClient mechanism =
                 login.as(() -> Sasl.createSaslClient(new String[] {"GSSAPI"}, null, name, host, null, null));
-        return new SaslInitiator(login, known(mechanism, "GSSAPI"));
+        return new SaslInitiator(login, requireMechanism(mechanism, "GSSAPI"));
     }
 
     private static SaslClient digest(JaasLogin login, String protocol, String realm) throws SaslException {
@@ -57,12 +57,12 @@ public final class SaslInitiator {
             throw new SaslException(
                     "There is no username and password in " + login.section().where());
         }
-        CallbackHandler answers = callbacks -> {
+        CallbackHandler handler = callbacks -> {
             for (Callback callback : callbacks) {
                 if (callback instanceof NameCallback name) {
                     name.setName(user);
-                } else if (callback instanceof PasswordCallback word) {
-                    word.setPassword(password.toCharArray());
+                } else if (callback instanceof PasswordCallback passwordCallback) {
+                    passwordCallback.setPassword(password.toCharArray());
                 } else if (callback instanceof RealmCallback where) {
                     where.setText(where.getDefaultText());
                 } else {
@@ -70,28 +70,28 @@ public final class SaslInitiator {
                 }
             }
         };
-        return known(
-                Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, null, protocol, realm, null, answers), "DIGEST-MD5");
+        return requireMechanism(
+                Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, null, protocol, realm, null, handler), "DIGEST-MD5");
     }
 
-    private static SaslClient known(SaslClient mechanism, String name) throws SaslException {
+    private static SaslClient requireMechanism(SaslClient mechanism, String name) throws SaslException {
         if (mechanism == null) {
             throw new SaslException("This Java has no SASL mechanism " + name);
         }
         return mechanism;
     }
 
-    /** What to send first; empty if the server is to speak first. */
+    /** Returns the initial response, which is empty if the server sends the first token. */
     public byte[] first() throws SaslException {
         return mechanism.hasInitialResponse() ? answer(EMPTY) : EMPTY;
     }
 
-    /** The answer to what the server said; null if there is nothing more to say. */
+    /** Returns the response to the server's challenge, or null if there is nothing more to send. */
     public byte[] answer(byte[] challenge) throws SaslException {
         return login.as(() -> mechanism.evaluateChallenge(challenge));
     }
 
-    /** True when the server has proved to know the secret, too. */
+    /** True once the server has also proved that it knows the secret. */
     public boolean isComplete() {
         return mechanism.isComplete();
     }
