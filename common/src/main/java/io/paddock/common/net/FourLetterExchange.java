@@ -23,12 +23,12 @@ public final class FourLetterExchange {
     /**
      * Returns the response, which is empty if the server has closed the connection without one.
      *
-     * @param limit for the connection and the whole response together
+     * @param limit the total time for connecting and for reading the whole response
      * @param tls null for plaintext
      * @param bytesMax reading stops once the response is this long
-     * @throws IOException with a sentence that names the host and the port
+     * @throws IOException with a message that names the host and the port
      */
-    public static String run(String host, int port, String word, Duration limit, SSLContext tls, int bytesMax)
+    public static String run(String host, int port, String command, Duration limit, SSLContext tls, int bytesMax)
             throws IOException {
         String name = withoutBrackets(host);
         String place = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
@@ -42,8 +42,8 @@ public final class FourLetterExchange {
             socket.connect(address, leftMs(end));
             socket.setSoTimeout(leftMs(end));
             return tls == null
-                    ? converse(socket, word, end, bytesMax)
-                    : converse(tls.getSocketFactory().createSocket(socket, name, port, true), word, end, bytesMax);
+                    ? exchange(socket, command, end, bytesMax)
+                    : exchange(tls.getSocketFactory().createSocket(socket, name, port, true), command, end, bytesMax);
         } catch (SocketTimeoutException e) {
             String message = "No answer from " + place + " within " + limit.toMillis() + " ms.";
             throw socket.isConnected() ? new IOException(message, e) : new ConnectFailure(message, e);
@@ -55,7 +55,8 @@ public final class FourLetterExchange {
             if (!socket.isConnected()) {
                 throw new ConnectFailure("Cannot connect to " + place + ": " + e.getMessage(), e);
             }
-            // A server that rejects the certificate closes at once. The next write then fails before its alert is read.
+            // A server that rejects the certificate closes the connection at once. The next write then fails before the
+            // client reads the TLS alert.
             String hint = tls != null
                     ? ". The server may be at its connection limit, or may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
                     : "";
@@ -63,30 +64,30 @@ public final class FourLetterExchange {
         }
     }
 
-    private static String converse(Socket socket, String word, long end, int bytesMax) throws IOException {
-        socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+    private static String exchange(Socket socket, String command, long end, int bytesMax) throws IOException {
+        socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().flush();
         InputStream in = socket.getInputStream();
-        StringBuilder answer = new StringBuilder();
+        StringBuilder response = new StringBuilder();
         byte[] part = new byte[8192];
-        while (answer.length() < bytesMax) {
-            // An answer that drips in must not take longer than one that comes at once.
+        while (response.length() < bytesMax) {
+            // The deadline covers the whole response, even if it arrives in many small parts.
             socket.setSoTimeout(leftMs(end));
             int length = in.read(part);
             if (length < 0) {
-                return answer.toString();
+                return response.toString();
             }
-            answer.append(new String(part, 0, length, StandardCharsets.ISO_8859_1));
-            if (answer.length() > 1 && TlsFailure.isAlert(answer.charAt(0), answer.charAt(1))) {
+            response.append(new String(part, 0, length, StandardCharsets.ISO_8859_1));
+            if (response.length() > 1 && TlsFailure.isAlert(response.charAt(0), response.charAt(1))) {
                 throw new TlsRequired(
                         "this port requires TLS, and the command was sent in plaintext. Pass true as the argument"
                                 + " \"secure\", and set the zookeeper.ssl.* stores");
             }
         }
-        return answer.toString();
+        return response.toString();
     }
 
-    /** At least 1, because 0 means no limit to a socket. */
+    /** Returns the time in ms until the deadline. The result is at least 1, because a socket treats 0 as no timeout. */
     private static int leftMs(long end) throws SocketTimeoutException {
         long leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
         if (leftMs <= 0) {
