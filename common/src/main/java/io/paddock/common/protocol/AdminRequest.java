@@ -5,13 +5,14 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * An operator's command on the client port: post boolean, target string. Its connection has no session (client protocol, "Admin requests").
+ * An operator's command on the client port. Wire format: post boolean, target string. The connection has no session (client protocol, "Admin
+ * requests").
  *
  * @param target the AdminServer command and its URL-encoded parameters, such as {@code sessions?limit=5}
  */
 public record AdminRequest(boolean post, String target) {
 
-    /** The first bytes of the connection, {@code admn}. Other servers take them for an invalid length. */
+    /** The first bytes of the connection, {@code admn}. Servers without this extension treat them as an invalid length. */
     public static final int PREFIX = 0x61646d6e;
 
     public static final int OPCODE = 220;
@@ -19,7 +20,7 @@ public record AdminRequest(boolean post, String target) {
     /** The longest frame in either direction. A Kerberos ticket from Active Directory can have 64 KB. */
     public static final int FRAME_BYTES_MAX = 96 << 10;
 
-    /** One frame from the server: HTTP status int32, more boolean, bytes buffer (null only as a SASL token). */
+    /** One frame from the server. Wire format: HTTP status int32, more boolean, bytes buffer. Only a SASL token can be null. */
     @SuppressWarnings("ArrayRecordComponent") // Pages are never compared.
     public record Page(int status, boolean more, byte[] bytes) {
 

@@ -16,7 +16,7 @@ final class EncodedPaths extends AbstractList<Path> implements RandomAccess {
 
     private final byte[] bytes;
 
-    /** Where the length of each is, and behind them the end of the last one. */
+    /** The offset of each path's length field, followed by the end offset of the last path. */
     private final int[] starts;
 
     private EncodedPaths(byte[] bytes, int[] starts) {
@@ -24,7 +24,7 @@ final class EncodedPaths extends AbstractList<Path> implements RandomAccess {
         this.starts = starts;
     }
 
-    /** As {@link Required#paths}. */
+    /** Reads the same format as {@link Required#paths}, but leaves the paths encoded. */
     static List<Path> read(WireInput in) {
         WireInput ahead = in.copy();
         int count = ahead.int32();

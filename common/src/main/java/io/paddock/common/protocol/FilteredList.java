@@ -6,9 +6,10 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * Asks for the children of one kind: path string, watch boolean, kind int8. {@link OpCode#LIST_WITH_DATA} adds withStat boolean and withData boolean.
+ * Requests the children of one kind. Wire format: path string, watch boolean, kind int8. {@link OpCode#LIST_WITH_DATA} adds withStat boolean
+ * and withData boolean.
  *
- * @param kind as sent; the server refuses an unknown kind
+ * @param kind the value that the client sent; the server rejects an unknown kind
  */
 public record FilteredList(OpCode op, Path path, boolean watch, byte kind, boolean withStat, boolean withData)
         implements ClientRequest {

@@ -6,10 +6,10 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * Asks for some children of a znode, ordered by czxid and then by name: path string, maxReturned int32, minCzxid int64, czxidOffset int32, watch
- * boolean.
+ * Requests one page of a znode's children, ordered by czxid and then by name. Wire format: path string, maxReturned int32, minCzxid int64,
+ * czxidOffset int32, watch boolean.
  *
- * @param czxidOffset how many children of {@code minCzxid} to skip
+ * @param czxidOffset the number of children with czxid {@code minCzxid} to skip
  * @param watch sets a child watch if this page is the last
  */
 public record GetChildrenPage(Path path, int maxReturned, long minCzxid, int czxidOffset, boolean watch)

@@ -6,11 +6,11 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * Asks what became of a write that this session sent on an earlier connection (client protocol, section 3.12): xid int32, type int32, afterZxid
- * int64.
+ * Requests the outcome of a write that this session sent on an earlier connection (client protocol, section 3.12). Wire format: xid int32,
+ * type int32, afterZxid int64.
  *
- * @param xid of the write; see {@link TrackedXid}
- * @param type of the write
+ * @param xid the write's xid; see {@link TrackedXid}
+ * @param type the write's operation
  * @param afterZxid if the write has a transaction, that transaction has a higher zxid
  */
 public record GetWriteResult(int xid, OpCode type, long afterZxid) implements ClientRequest {

@@ -3,7 +3,10 @@ package io.paddock.common.protocol;
 import io.paddock.common.Path;
 import java.util.Arrays;
 
-/** What a server can announce in {@link #FLAGS_PATH}. The ordinal is the number of the bit, counted from the highest bit of the first byte. */
+/**
+ * The ClickHouse Keeper features that a server can announce in {@link #FLAGS_PATH}. The ordinal is the number of the bit, counted from the
+ * highest bit of the first byte.
+ */
 public enum KeeperFeature {
     FILTERED_LIST(false),
     MULTI_READ(false),
@@ -34,7 +37,7 @@ public enum KeeperFeature {
         return FLAGS_PATH.equals(path) || API_VERSION_PATH.equals(path);
     }
 
-    /** Also true below a chroot, which some releases of ClickHouse put before every path. */
+    /** Like {@link #isDiscoveryPath}, but also accepts a chroot prefix, which some releases of ClickHouse add to every path. */
     public static boolean endsWithDiscoveryPath(Path path) {
         return path != null
                 && (endsWith(path.utf8(), FLAGS_PATH.utf8()) || endsWith(path.utf8(), API_VERSION_PATH.utf8()));
@@ -45,7 +48,7 @@ public enum KeeperFeature {
         return start >= 0 && Arrays.equals(path, start, path.length, suffix, 0, suffix.length);
     }
 
-    /** Encodes all features, or only those that a server offers without its leader's help. */
+    /** Encodes the feature flags. If {@code withLeader} is false, omits the features that need the leader's support. */
     public static byte[] flags(boolean withLeader) {
         byte[] flags = new byte[2];
         for (KeeperFeature feature : values()) {
@@ -56,12 +59,12 @@ public enum KeeperFeature {
         return flags;
     }
 
-    /** The flags may be null or too short. */
+    /** True if this feature's bit is set. The flags may be null or too short. */
     public boolean isIn(byte[] flags) {
         return flags != null && index() < flags.length && (flags[index()] & mask()) != 0;
     }
 
-    @SuppressWarnings("EnumOrdinal") // The order is the protocol's.
+    @SuppressWarnings("EnumOrdinal") // The protocol defines the order.
     private int index() {
         return ordinal() / Byte.SIZE;
     }

@@ -5,7 +5,7 @@ import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
-/** Asks for the paths of the readable descendants, level by level, cut at the limit: path string, limit uint32. */
+/** Requests the paths of up to {@code limit} readable descendants, in breadth-first order. Wire format: path string, limit uint32. */
 public record ListRecursive(Path path, int limit) implements ClientRequest {
 
     public static ListRecursive read(WireInput in) {

@@ -7,12 +7,12 @@ import io.paddock.common.wire.WireOutput;
 import java.util.List;
 
 /**
- * Several reads as one: each operation behind a {@link MultiHeader}, then a closing header. The list may be empty.
+ * Several reads in one request. Each operation follows a {@link MultiHeader}, and a closing header ends the list. The list may be empty.
  *
- * <p>ZooKeeper's dialect has only {@link GetData} and {@link GetChildren}, and ignores their watches. Keeper's dialect adds {@link Exists}, {@link
- * GetChildren2} and Keeper's lists. It sets watches, and a failed part of its response has no body.
+ * <p>ZooKeeper's dialect has only {@link GetData} and {@link GetChildren}, and ignores their watches. ClickHouse Keeper's dialect adds
+ * {@link Exists}, {@link GetChildren2} and Keeper's list operations. It sets watches, and a failed part of its response has no body.
  *
- * @param keeperDialect not on the wire: it follows from the operations, or from what the connection has read before
+ * @param keeperDialect not serialized; it is derived from the operations, or from the connection's earlier reads
  */
 public record MultiRead(List<ClientRequest> ops, boolean keeperDialect) implements ClientRequest {
 
@@ -38,7 +38,7 @@ public record MultiRead(List<ClientRequest> ops, boolean keeperDialect) implemen
         }));
     }
 
-    /** In either dialect. */
+    /** True if at least one of the two dialects allows the operation. */
     public static boolean mayContain(OpCode op) {
         return op.batch() == OpCode.Batch.MULTI_READ || op == OpCode.EXISTS || op == OpCode.GET_CHILDREN2;
     }

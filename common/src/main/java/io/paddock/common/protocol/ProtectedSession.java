@@ -5,12 +5,15 @@ import java.util.Arrays;
 import java.util.zip.CRC32;
 
 /**
- * The form of the ID and the password of a session that began with a session secret (client protocol, sections 2.6 and 2.7). Both can be
- * recognized without the secret. Neither form proves anything about a client.
+ * The format of the ID and the password of a session that was created with a session secret (client protocol, sections 2.6 and 2.7). Both
+ * can be recognized without the secret, so the format alone does not authenticate a client.
  */
 public final class ProtectedSession {
 
-    /** The second byte of the ID. In other IDs that byte is the top of a clock, which would have to show an uptime of 13 years or the year 2052. */
+    /**
+     * The marker in the second byte of the ID. In other IDs, that byte holds the high bits of a clock. The clock would reach this value only
+     * at an uptime of 13 years or in the year 2052.
+     */
     public static final long ID_MARK = 0x0060_0000_0000_0000L;
 
     private static final long ID_MARK_MASK = 0x00ff_0000_0000_0000L;

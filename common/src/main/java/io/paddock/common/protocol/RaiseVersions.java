@@ -7,17 +7,19 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * Raises the sequence counter and the data version of a restored znode: path string, nextSequence int32, dataVersion int32. A number that is already
- * as high stays. A request with two zeros needs no znode and no permission, so it shows whether the leader offers the operation.
+ * Raises the sequence counter and the data version of a restored znode, and never lowers them. Wire format: path string, nextSequence int32,
+ * dataVersion int32.
+ *
+ * <p>A request with two zeros needs no znode and no permission, so a client can use it to test whether the leader supports the operation.
  *
  * @param nextSequence the lowest number that the next sequential child may get
  */
 public record RaiseVersions(Path path, int nextSequence, int dataVersion) implements ClientRequest {
 
-    /** The highest number to ask for. A single request must not bring a counter to its overflow. */
+    /** The highest number that a client may request. A single request must not bring a counter close to overflow. */
     public static final int NUMBER_MAX = 2_000_000_000;
 
-    /** As {@link GetChildrenPage#PROBE}, for this operation. It says nothing about the server's leader. */
+    /** Like {@link GetChildrenPage#PROBE}, but for this operation. It does not test whether the server's leader supports the operation. */
     public static final Path PROBE = Path.of("/zookeeper//raise-versions");
 
     public static RaiseVersions read(WireInput in) {
@@ -29,7 +31,7 @@ public record RaiseVersions(Path path, int nextSequence, int dataVersion) implem
         return (stat.cversion() + stat.numChildren()) >>> 1;
     }
 
-    /** A negative number has overflowed, so it is above all positive numbers. */
+    /** Compares two counters as unsigned numbers. A negative counter has overflowed, so it is above all positive counters. */
     public static boolean isAbove(int number, int other) {
         return Integer.compareUnsigned(number, other) > 0;
     }

@@ -5,7 +5,10 @@ import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
-/** Deletes a znode and its descendants atomically, or fails with NotEmpty if they are more than the limit: path string, limit uint32. */
+/**
+ * Deletes a znode and its descendants atomically, or fails with NotEmpty if their number exceeds the limit. Wire format: path string, limit
+ * uint32.
+ */
 public record RemoveRecursive(Path path, int limit) implements ClientRequest {
 
     public static RemoveRecursive read(WireInput in) {

@@ -1,9 +1,9 @@
 package io.paddock.common.protocol;
 
 /**
- * The xid of a write whose result every server remembers (client protocol, section 3.12). The xid is in the
- * transaction, so no server needs to know the connection. From the highest bit on: 110, then 5 bits for the window,
- * then 24 bits for the session's count of tracked writes.
+ * The xid of a write whose result every server remembers (client protocol, section 3.12). The xid is stored in the transaction, so a server
+ * needs no knowledge of the connection. The layout, from the highest bit: 110, then 5 bits for the window, then 24 bits for the session's
+ * count of tracked writes.
  *
  * <p>The <em>window</em> is a power of 2. With a window of n, the client has the responses to all its tracked writes
  * except the latest n, which include this write.

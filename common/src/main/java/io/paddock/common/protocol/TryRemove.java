@@ -5,7 +5,10 @@ import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
-/** A delete that also succeeds, without a change, if the znode is missing, has children or has another version: path string, version int32. */
+/**
+ * A delete that also succeeds, without a change, if the znode is missing, has children or has another version. Wire format: path string,
+ * version int32.
+ */
 public record TryRemove(Path path, int version) implements ClientRequest {
 
     public static TryRemove read(WireInput in) {

@@ -2,9 +2,9 @@ package io.paddock.common.protocol;
 
 import io.paddock.common.wire.MalformedRecord;
 
-/** What a server knows about a write of an earlier connection (client protocol, section 3.12). */
+/** The outcome of a write from an earlier connection, as far as a server knows it (client protocol, section 3.12). */
 public enum WriteStatus {
-    /** The server's record does not reach back far enough. The write has taken effect, or never will. */
+    /** The server's stored results do not go back far enough. The write has either taken effect already, or never will. */
     UNKNOWN(0),
     /** The write has no transaction, and never will. */
     NOT_EXECUTED(1),

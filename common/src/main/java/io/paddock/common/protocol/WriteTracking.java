@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * The part of the handshake in which a client asks whether it may track its writes, and a server offers that (client protocol, section 3.12).
- * Servers without the extension ignore the question.
+ * The part of the handshake in which a client requests write tracking and a server offers it (client protocol, section 3.12). Servers
+ * without the extension ignore the request.
  */
 public final class WriteTracking {
 
     /**
-     * The xid of a frame that answers no request. A server sends it before it closes a connection on purpose. It says that the server has
+     * The xid of an unsolicited frame that a server sends before it closes a connection on purpose. The frame means that the server has
      * discarded all requests that have no response.
      */
     public static final int CLOSING_XID = -16;
@@ -21,12 +21,12 @@ public final class WriteTracking {
     /** "PWT1" in ASCII. */
     private static final int TAG = 0x50575431;
 
-    /** Servers ignore the password of a new session, but some refuse a longer frame. */
+    /** Requests tracking for a new session. Servers ignore the password of a new session, whereas some would reject an additional field. */
     private static final byte[] NEW_SESSION_PASSWORD = "paddock:tracking".getBytes(StandardCharsets.US_ASCII);
 
     private WriteTracking() {}
 
-    /** Writes the connect request together with the question. The request must have its readOnly field. */
+    /** Writes a connect request that also requests tracking. The connect request must have its readOnly field. */
     public static void writeAsking(ConnectRequest request, WireOutput out) {
         if (request.sessionId() == 0) {
             new ConnectRequest(
@@ -48,7 +48,7 @@ public final class WriteTracking {
         }
     }
 
-    /** Returns true if the client asks. {@code rest} is the frame after the request's last field. */
+    /** Returns true if the client requests tracking. {@code rest} is the frame after the request's last field. */
     public static boolean isAsked(ConnectRequest request, WireInput rest) {
         return request.sessionId() == 0
                 ? request.hasReadOnly() && Arrays.equals(request.password(), NEW_SESSION_PASSWORD)
