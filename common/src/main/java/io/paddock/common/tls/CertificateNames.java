@@ -21,7 +21,7 @@ public final class CertificateNames {
     private static final int DNS_NAME = 2;
     private static final int ADDRESS = 7;
 
-    /** Also of IPv6: no name has a colon. */
+    /** Matches IPv4 and IPv6 addresses. A host name never contains a colon. */
     private static final Pattern ADDRESS_TEXT = Pattern.compile("[0-9.]+|.*:.*");
 
     private final List<String> names = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class CertificateNames {
                 found.addCommonName(certificate.getSubjectX500Principal().getName());
             }
         } catch (CertificateParsingException | InvalidNameException e) {
-            // What cannot be read names nobody.
+            // A name that cannot be parsed matches no host.
         }
         return found;
     }
@@ -59,9 +59,9 @@ public final class CertificateNames {
     }
 
     /**
-     * Whether it is for this host.
+     * True if the certificate is valid for this host.
      *
-     * @param host a name or an address as text; nothing is looked up
+     * @param host a host name or an IP address; no DNS lookup is made
      */
     public boolean include(String host) {
         if (!ADDRESS_TEXT.matcher(host).matches()) {
@@ -75,7 +75,7 @@ public final class CertificateNames {
                 }
             }
         } catch (UnknownHostException e) {
-            // Digits and dots that are no address are nobody's.
+            // An invalid IP address matches nothing.
         }
         return false;
     }

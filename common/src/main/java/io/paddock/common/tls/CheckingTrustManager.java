@@ -14,7 +14,7 @@ import javax.security.auth.x500.X500Principal;
  */
 final class CheckingTrustManager extends X509ExtendedTrustManager {
 
-    /** The certificate is trusted, but its holder is rejected. The message is a clause about the certificate. */
+    /** The certificate is trusted, but the peer fails the identity check. The message is a clause about the certificate. */
     static final class PeerRejected extends CertificateException {
         private static final long serialVersionUID = 1;
 
@@ -33,7 +33,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
                     + name(certificate.getIssuerX500Principal()));
         }
 
-        /** A stranger has chosen it. */
+        /** Returns the name in sanitized and shortened form, because it comes from an untrusted peer. */
         private static String name(X500Principal principal) {
             String name = principal.getName().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
             return "'" + (name.length() > NAME_MAX ? name.substring(0, NAME_MAX) + "..." : name) + "'";
@@ -41,7 +41,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
     }
 
     private interface ChainValidation {
-        void pass() throws CertificateException;
+        void run() throws CertificateException;
     }
 
     private static final PeerCheck NONE = (certificate, host) -> {};
@@ -51,7 +51,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
     private final PeerCheck clients;
     private final PeerCheck servers;
 
-    /** @param clients null for none, as the next one */
+    /** Creates the trust manager. {@code clients} and {@code servers} may be null for no identity check. */
     CheckingTrustManager(
             X509ExtendedTrustManager java, List<X509Certificate> own, PeerCheck clients, PeerCheck servers) {
         this.java = java;
@@ -60,9 +60,10 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         this.servers = servers == null ? NONE : servers;
     }
 
-    private static void judge(X509Certificate certificate, ChainValidation judgement) throws CertificateException {
+    private static void validateChain(X509Certificate certificate, ChainValidation validation)
+            throws CertificateException {
         try {
-            judgement.pass();
+            validation.run();
         } catch (CertificateException refused) {
             refused.addSuppressed(new PresentedCertificate(certificate));
             throw refused;
@@ -82,13 +83,13 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judge(chain[0], () -> java.checkClientTrusted(chain, type, engine));
+        validateChain(chain[0], () -> java.checkClientTrusted(chain, type, engine));
         check(clients, chain[0], engine.getPeerHost());
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judge(chain[0], () -> java.checkClientTrusted(chain, type, socket));
+        validateChain(chain[0], () -> java.checkClientTrusted(chain, type, socket));
         check(clients, chain[0], socket.getInetAddress().getHostAddress());
     }
 
@@ -99,13 +100,13 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judge(chain[0], () -> java.checkServerTrusted(chain, type, engine));
+        validateChain(chain[0], () -> java.checkServerTrusted(chain, type, engine));
         check(servers, chain[0], engine.getPeerHost());
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judge(chain[0], () -> java.checkServerTrusted(chain, type, socket));
+        validateChain(chain[0], () -> java.checkServerTrusted(chain, type, socket));
         check(servers, chain[0], socket.getInetAddress().getHostAddress());
     }
 

@@ -14,12 +14,12 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.KeyStoreBuilderParameters;
 
 /**
- * The private keys of a key store, and the choice of the certificates to present. Immutable.
+ * The private keys of a key store. Selects the certificates to present. Immutable.
  *
- * <p>Java's PKIX key manager chooses by key usage, server name and validity, but only among keys of one type: it presents an
- * expired EC certificate although a valid RSA certificate would do. Expired certificates are therefore left out beforehand.
+ * <p>Java's PKIX key manager chooses by key usage, server name and validity, but only among keys of one type. It would present an expired EC
+ * certificate although a valid RSA certificate is available. This class therefore filters out expired certificates first.
  *
- * @param entries in the order of the store; not empty
+ * @param entries the keys in the order of the store; not empty
  */
 record OwnKeys(List<Entry> entries) {
 
@@ -32,14 +32,17 @@ record OwnKeys(List<Entry> entries) {
 
         @Override
         public String toString() {
-            return certificate().getSubjectX500Principal().getName(); // Never the key.
+            return certificate().getSubjectX500Principal().getName(); // Never print the private key.
         }
     }
 
-    /** A key store demands a password even if it exists only in memory. */
+    /** A key store requires a password even if it exists only in memory. */
     private static final char[] IN_MEMORY = {'-'};
 
-    /** The certificates to present from now until the period ends: the valid ones, or all if none is valid. */
+    /**
+     * Returns the entries to present during the period that starts now. Prefers entries that are valid for the whole period, then entries
+     * that are valid for part of it. If none is valid, returns all.
+     */
     List<Entry> presented(Duration period) {
         Instant now = Instant.now();
         List<Entry> throughout = valid(now, now.plus(period));
@@ -54,7 +57,7 @@ record OwnKeys(List<Entry> entries) {
                 .toList();
     }
 
-    /** Key managers for {@link #presented}. */
+    /** Returns key managers for the {@link #presented} entries. */
     KeyManagerFactory keyManagers(Duration period) throws GeneralSecurityException {
         List<Entry> presented = presented(period);
         if (presented.size() == 1) {
@@ -63,7 +66,8 @@ record OwnKeys(List<Entry> entries) {
             factory.init(storeOf(presented.get(0)), IN_MEMORY);
             return factory;
         }
-        // One store for each key keeps the order, so among equals the first wins, as in ZooKeeper.
+        // A separate store for each key preserves the order, so the first of equally suitable keys wins, as in
+        // ZooKeeper.
         List<KeyStore.Builder> stores = new ArrayList<>();
         for (Entry entry : presented) {
             stores.add(KeyStore.Builder.newInstance(storeOf(entry), new KeyStore.PasswordProtection(IN_MEMORY)));
@@ -73,7 +77,9 @@ record OwnKeys(List<Entry> entries) {
         return factory;
     }
 
-    /** JKS, because PKCS12 spends milliseconds on deriving a key from the password at each access. */
+    /**
+     * Returns an in-memory store with one key. Uses JKS, because PKCS12 spends milliseconds deriving a key from the password on each access.
+     */
     private static KeyStore storeOf(Entry entry) throws GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("JKS");
         try {

@@ -13,13 +13,13 @@ import java.security.cert.X509Certificate;
 public interface PeerCheck {
 
     /**
-     * Throws, with a clause about the certificate, if the other side is not let in.
+     * Throws if the peer is rejected. The message is a clause about the certificate.
      *
-     * @param host of a client the address that it comes from, of a server the host that was dialled
+     * @param host a client's source address, or the host that was used to connect to a server
      */
     void check(X509Certificate certificate, String host) throws CertificateException;
 
-    /** The certificate has to name that host. */
+    /** Returns a check that requires the certificate to name the host, or optionally the host's reverse DNS name. */
     static PeerCheck ofHost(boolean reverseNames) {
         return (certificate, host) -> {
             CertificateNames names = CertificateNames.of(certificate);
@@ -29,7 +29,7 @@ public interface PeerCheck {
         };
     }
 
-    /** The name that belongs to an address, or the address again. */
+    /** Returns the reverse DNS name of the address, or the address itself if the lookup fails. */
     private static String nameOf(String address) {
         try {
             return InetAddress.getByName(address).getCanonicalHostName();

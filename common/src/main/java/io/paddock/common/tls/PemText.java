@@ -41,13 +41,13 @@ final class PemText {
     private static final String DASHES = "-----";
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "DSA", "EdDSA");
 
-    /** Signed to see whether key and certificate belong together. */
+    /** The data that is signed to test whether a key matches a certificate. */
     private static final byte[] PROBE = {1};
 
-    /** The last header of a traditional key that is encrypted (RFC 1421, 4.6.1.3). */
+    /** The last header of an encrypted key in OpenSSL's traditional format (RFC 1421, 4.6.1.3). */
     private static final Pattern DEK_INFO = Pattern.compile("DEK-Info: *([\\w-]+), *(\\p{XDigit}+)");
 
-    /** Builds a private key of the file on the assumption that it belongs to a given public key. */
+    /** Builds one of the file's private keys, assuming that it belongs to the given public key. */
     private interface Candidate {
         PrivateKey matching(PublicKey publicKey) throws GeneralSecurityException;
     }
@@ -92,7 +92,7 @@ final class PemText {
         return blocks.isEmpty();
     }
 
-    /** All certificates, in the order of the file. */
+    /** Returns all certificates in the order of the file. */
     List<X509Certificate> certificates() throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> certificates = new ArrayList<>();
@@ -105,7 +105,7 @@ final class PemText {
         return certificates;
     }
 
-    /** One entry for each certificate whose private key is in the file; empty if the file has no private key. */
+    /** Returns one entry for each certificate whose private key is in the file. The list is empty if the file has no private key. */
     List<OwnKeys.Entry> keys(char[] password) throws IOException, GeneralSecurityException {
         List<Candidate> candidates = new ArrayList<>();
         for (Block block : blocks) {
@@ -173,7 +173,7 @@ final class PemText {
     private static PKCS8EncodedKeySpec decrypted(byte[] content, char[] password)
             throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(content);
-        // The name of the scheme PBES2 says nothing; its parameters know the whole name.
+        // "PBES2" does not identify the cipher. The parameters have the full algorithm name.
         String parameters = String.valueOf(encrypted.getAlgParameters());
         String algorithm = parameters.startsWith("PBE") ? parameters : encrypted.getAlgName();
         Cipher cipher = Cipher.getInstance(algorithm);
@@ -190,7 +190,7 @@ final class PemText {
         }
     }
 
-    /** The certificate and its issuers in order, as far as they are in the file. */
+    /** Returns the certificate followed by its issuers, as far as they are in the file. */
     private static List<X509Certificate> chainOf(X509Certificate leaf, List<X509Certificate> certificates) {
         List<X509Certificate> chain = new ArrayList<>();
         for (X509Certificate next = leaf; next != null && !chain.contains(next); next = issuerOf(next, certificates)) {
@@ -199,7 +199,7 @@ final class PemText {
         return chain;
     }
 
-    /** The first issuer that has not expired, otherwise the first; null if there is none. */
+    /** Returns the first issuer that has not expired, or the first issuer if all have expired. Returns null if there is none. */
     private static X509Certificate issuerOf(X509Certificate certificate, List<X509Certificate> among) {
         X500Principal issuer = certificate.getIssuerX500Principal();
         if (issuer.equals(certificate.getSubjectX500Principal())) {
@@ -213,7 +213,7 @@ final class PemText {
                 .orElse(null);
     }
 
-    /** Whether this certificate confirms what that key signs. */
+    /** True if the certificate's public key verifies a signature of the private key. */
     private static boolean isPair(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
             return false;
@@ -238,7 +238,7 @@ final class PemText {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
             } catch (InvalidKeySpecException otherAlgorithm) {
-                // The next one may fit: the name in the key is not shown by the JDK.
+                // Try the next algorithm. The JDK does not expose the algorithm name of an encoded key.
             }
         }
         throw new IOException("its private key is corrupt, or its algorithm is not one of " + ALGORITHMS);

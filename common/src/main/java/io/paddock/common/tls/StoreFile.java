@@ -31,7 +31,7 @@ import java.util.Set;
  * Secret.
  *
  * @param prefix the prefix of its configuration keys, such as {@code ssl.keyStore.}
- * @param typeName as the operator wrote it; empty if the file name determines the type
+ * @param typeName the configured store type; empty if the file name determines the type
  * @param passwordFile null if the password itself is given
  * @param givenPassword empty if there is none
  */
@@ -42,7 +42,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         T parse(StoreType type, byte[] content, char[] password) throws IOException, GeneralSecurityException;
     }
 
-    /** The files that decide what is read here. */
+    /** Returns all files that this store reads, including the password file. */
     List<Path> files() {
         List<Path> files = new ArrayList<>(contentFiles());
         if (passwordFile != null) {
@@ -57,7 +57,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
                 : List.of(location);
     }
 
-    /** The private keys that have a certificate. */
+    /** Returns the private keys that have a certificate. */
     OwnKeys openKeys() throws TlsProblem {
         List<OwnKeys.Entry> entries = open((type, content, password) ->
                 type == StoreType.PEM ? pem(content).keys(password) : keys(load(type, content, password), password));
@@ -70,7 +70,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         return new OwnKeys(entries);
     }
 
-    /** Skips keys that have another password than the store, as ZooKeeper does, unless no other key is left. */
+    /** Skips keys whose password differs from the store's, as ZooKeeper does. Throws if that leaves no key. */
     private List<OwnKeys.Entry> keys(KeyStore store, char[] password) throws TlsProblem, GeneralSecurityException {
         List<OwnKeys.Entry> entries = new ArrayList<>();
         boolean skipped = false;
@@ -97,7 +97,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         return entries;
     }
 
-    /** The certificates of those who are trusted: of every entry, as Java's own trust store has it. */
+    /** Returns the trusted certificates. As in Java's own trust manager, every entry of the store counts. */
     Set<TrustAnchor> openTrusted() throws TlsProblem {
         // Reading the directory would trust the certificate in tls.crt instead of the CA.
         if (Files.isDirectory(location)) {
@@ -123,7 +123,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         if (type == StoreType.PEM) {
             return pem(content).certificates();
         }
-        // Without a password a JKS file can be read all the same; only its integrity is not checked.
+        // A JKS file can be read without its password, which only skips the integrity check.
         KeyStore store = load(type, content, type == StoreType.JKS && !hasPassword() ? null : password);
         List<X509Certificate> certificates = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {
@@ -202,7 +202,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
             return givenPassword.toCharArray();
         }
         try {
-            // A password may end with a blank.
+            // Strip only line breaks, because a password may end with a space.
             return TextFile.read(passwordFile, StandardCharsets.UTF_8)
                     .replaceAll("[\\r\\n]+$", "")
                     .toCharArray();

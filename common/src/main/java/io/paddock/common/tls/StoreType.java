@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The kinds of stores, as {@code keyStore.type} names them (operations, section 5.1). */
+/** The store types, named as in {@code keyStore.type} (operations, section 5.1). */
 enum StoreType {
     JKS(".jks"),
     PKCS12(".p12"),
@@ -13,7 +13,7 @@ enum StoreType {
 
     private static final int JKS_MAGIC = 0xfeedfeed;
 
-    /** The tag of a sequence, with which everything in DER begins. */
+    /** The DER tag of a sequence, which is the first byte of a PKCS12 file. */
     private static final byte DER_SEQUENCE = 0x30;
 
     private final String extension;
@@ -22,7 +22,7 @@ enum StoreType {
         this.extension = extension;
     }
 
-    /** By its name; null if there is none of that name. */
+    /** Returns the type with this name, ignoring case, or null if there is none. */
     static StoreType named(String name) {
         for (StoreType type : values()) {
             if (type.name().equalsIgnoreCase(name)) {
@@ -32,7 +32,7 @@ enum StoreType {
         return null;
     }
 
-    /** By the extension of the file; null if it says nothing. */
+    /** Returns the type for the file's extension, or null if the extension is unknown. */
     static StoreType of(Path file) {
         String name = file.toString().toLowerCase(Locale.ROOT);
         for (StoreType type : values()) {
@@ -43,7 +43,7 @@ enum StoreType {
         return name.endsWith(".pfx") ? PKCS12 : null;
     }
 
-    /** What a file with this content seems to be, for an advice; null if it looks like none. */
+    /** Guesses the type from the file's content, for an error message. Returns null if the content is not recognized. */
     static StoreType lookingLike(byte[] content) {
         if (new String(content, StandardCharsets.ISO_8859_1).contains("-----BEGIN ")) {
             return PEM;

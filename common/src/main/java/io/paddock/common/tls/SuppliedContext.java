@@ -8,11 +8,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * Obtains the context of {@code context.supplier.class}.
+ * Creates the {@code SSLContext} through the class that {@code context.supplier.class} names.
  *
- * <p>Such a context cannot be replaced to end its session tickets: the supplier may return the same instance each time. It is
- * therefore created without stateless tickets. Java then keeps the sessions in its cache, from which a server can
- * remove them. The session timeout alone does not suffice: with TLS 1.3, each resumption starts it again.
+ * <p>Paddock cannot invalidate the session tickets of such a context by replacing it, because the supplier may return the same instance each
+ * time. The context is therefore created without stateless tickets. Java then keeps the sessions in its cache, from which a server can
+ * remove them. The session timeout alone is not enough: with TLS 1.3, each resumption restarts it.
  */
 final class SuppliedContext {
 
@@ -21,7 +21,7 @@ final class SuppliedContext {
 
     private SuppliedContext() {}
 
-    /** Returns a context whose session timeout is at most this long. */
+    /** Returns a context whose session timeout is at most {@code resumable}. */
     static synchronized SSLContext create(TlsSettings settings, Duration resumable) throws TlsProblem {
         String name = settings.supplierClass();
         String before = System.setProperty(STATELESS_TICKETS, "false");
@@ -32,7 +32,7 @@ final class SuppliedContext {
             limit(context.getServerSessionContext(), resumable);
             limit(context.getClientSessionContext(), resumable);
             return context;
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) { // The class may do anything.
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) { // The supplier may throw anything.
             Throwable reason = e instanceof InvocationTargetException ? e.getCause() : e;
             throw new TlsProblem(
                     settings.prefix() + "context.supplier.class",

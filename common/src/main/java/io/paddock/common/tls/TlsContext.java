@@ -28,7 +28,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The content of the stores, ready for connections. Thread-safe.
+ * Creates TLS engines from the loaded key store and trust store. Thread-safe.
  *
  * <p>A resumed session skips the check of the peer's certificate, which may have expired or been revoked since. Java treats the
  * session timeout only as a hint for its tickets, and issues a fresh ticket at each resumption. The {@code SSLContext}, which holds
@@ -37,7 +37,10 @@ import javax.net.ssl.X509TrustManager;
  */
 public final class TlsContext {
 
-    /** With the 30 s that a handshake may take, this stays below the documented limit of 5 minutes. */
+    /**
+     * How long sessions can be resumed. Together with the 30 s that a handshake may take, this stays below the documented limit of 5
+     * minutes.
+     */
     private static final Duration RESUMABLE = Duration.ofMinutes(4);
 
     /**
@@ -47,7 +50,7 @@ public final class TlsContext {
      */
     public record Managers(KeyManagerFactory keys, TrustManager trust) {}
 
-    /** One {@code SSLContext}; {@code managers} is null if a class has supplied it. */
+    /** One {@code SSLContext}. {@code managers} is null if the context comes from {@code context.supplier.class}. */
     private record Generation(SSLContext context, Managers managers) {}
 
     private final TlsSettings settings;
@@ -59,7 +62,7 @@ public final class TlsContext {
     private final String[] protocols;
     private final String[] cipherSuites;
 
-    /** Guarded by this, like the next field. */
+    /** This field and the next are guarded by {@code this}. */
     private Generation generation;
 
     private long createdNanos;
@@ -80,15 +83,15 @@ public final class TlsContext {
                 : known(settings.cipherSuites(), supported.getCipherSuites(), settings.prefix() + "ciphersuites");
     }
 
-    /** Reads the stores. Who is on the other side is checked as the settings say. */
+    /** Loads the stores. The context verifies the peer's host name as the settings specify. */
     public static TlsContext load(TlsSettings settings) throws TlsProblem {
         return loadWithClock(settings, System::nanoTime);
     }
 
-    /** As {@link #load(TlsSettings)}, with the monotonic clock that decides when sessions can no longer be resumed. */
+    /** Like {@link #load(TlsSettings)}, but uses this monotonic clock to decide when sessions can no longer be resumed. */
     public static TlsContext loadWithClock(TlsSettings settings, LongSupplier nanoTime) throws TlsProblem {
         PeerCheck check = PeerCheck.ofHost(settings.reverseNames());
-        // Java's own check of a server knows no other name than the one that was asked for.
+        // Java's own verification accepts only the host name that the client connected to, and no reverse DNS name.
         boolean otherNames = settings.reverseNames() && settings.supplierClass() == null;
         return load(
                 settings,
@@ -98,7 +101,7 @@ public final class TlsContext {
                 nanoTime);
     }
 
-    /** Reads the stores, for connections among those whom this check lets in, on either side of them. */
+    /** Loads the stores for connections between servers. {@code members} checks the peer of both incoming and outgoing connections. */
     public static TlsContext load(TlsSettings settings, PeerCheck members) throws TlsProblem {
         return load(
                 settings,
@@ -108,7 +111,7 @@ public final class TlsContext {
                 System::nanoTime);
     }
 
-    /** @param exactHost Java itself checks that the certificate of a server names the host that was dialled */
+    /** @param exactHost true to let Java verify that a server's certificate names the host that the client connected to */
     private static TlsContext load(
             TlsSettings settings, PeerCheck clients, PeerCheck servers, boolean exactHost, LongSupplier nanoTime)
             throws TlsProblem {
@@ -162,7 +165,7 @@ public final class TlsContext {
         return generation;
     }
 
-    /** All that keeps these from working: the stores are tried one by one. */
+    /** Returns all problems that make the settings unusable. Tests the key store and the trust store separately. */
     public static List<TlsProblem> problems(TlsSettings settings) {
         List<TlsProblem> problems = new ArrayList<>();
         if (settings.supplierClass() == null) {
@@ -195,12 +198,12 @@ public final class TlsContext {
         }
     }
 
-    /** @param trusted null for the authorities of the platform */
+    /** @param trusted null to use the platform's trusted CAs */
     private static TrustManager[] trustManagers(TlsSettings settings, Set<TrustAnchor> trusted)
             throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         if (trusted != null) {
-            factory.init(new CertPathTrustManagerParameters(judgement(settings, trusted)));
+            factory.init(new CertPathTrustManagerParameters(pkixParameters(settings, trusted)));
             return factory.getTrustManagers();
         }
         factory.init((KeyStore) null);
@@ -214,12 +217,12 @@ public final class TlsContext {
                 .collect(Collectors.toSet());
     }
 
-    private static PKIXBuilderParameters judgement(TlsSettings settings, Set<TrustAnchor> trusted)
+    private static PKIXBuilderParameters pkixParameters(TlsSettings settings, Set<TrustAnchor> trusted)
             throws GeneralSecurityException {
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(trusted, new X509CertSelector());
         parameters.setRevocationEnabled(settings.revocationLists());
         if (settings.revocationLists()) {
-            // A checker of our own: the JDK's switches for this are those of the whole process.
+            // Use a separate checker, because the JDK's revocation settings apply to the whole process.
             PKIXRevocationChecker checker =
                     (PKIXRevocationChecker) CertPathBuilder.getInstance("PKIX").getRevocationChecker();
             checker.setOptions(
@@ -250,12 +253,12 @@ public final class TlsContext {
         return settings;
     }
 
-    /** The certificates that this side presents now; empty without a key store. */
+    /** Returns the certificates that this side currently presents. The list is empty without a key store. */
     public List<X509Certificate> ownCertificates() {
         return keys == null ? List.of() : certificates(keys.presented(RESUMABLE));
     }
 
-    /** Null if a class has supplied the context. */
+    /** Returns the current key and trust managers, or null if the context comes from {@code context.supplier.class}. */
     public Managers managers() {
         return current().managers();
     }
@@ -268,22 +271,25 @@ public final class TlsContext {
                 && trust.trustsClient(chain, address);
     }
 
-    /** The versions that are spoken. */
+    /** Returns the enabled TLS versions. */
     public List<String> protocols() {
         return List.of(protocols);
     }
 
-    /** Those that are enabled, by Java's names. */
+    /** Returns the Java names of the enabled cipher suites. */
     public List<String> cipherSuites() {
         return List.of(cipherSuites);
     }
 
-    /** For blocking sockets, with the platform's protocols and suites. Ask again for each connection: the context is replaced. */
+    /**
+     * Returns the context for blocking sockets, which use the platform's protocols and cipher suites. Call it for each connection, because
+     * the context is replaced periodically.
+     */
     public SSLContext sslContext() {
         return current().context();
     }
 
-    /** The side of a server, for a connection from there. */
+    /** Creates a server-side engine for a connection from this client. */
     public SSLEngine serverEngine(InetSocketAddress client) {
         SSLEngine engine = sslContext().createSSLEngine(client.getAddress().getHostAddress(), client.getPort());
         engine.setUseClientMode(false);
@@ -298,9 +304,9 @@ public final class TlsContext {
     }
 
     /**
-     * The side of a client.
+     * Creates a client-side engine.
      *
-     * @param host as it was asked for: the server's certificate has to name it
+     * @param host the host as configured, which the server's certificate must name
      */
     public SSLEngine clientEngine(String host, int port) {
         SSLEngine engine = sslContext().createSSLEngine(host, port);

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public final class TlsFailure {
 
-    /** As Java and BoringSSL report an alert of the other side. */
+    /** Matches the messages with which Java and BoringSSL report an alert from the peer. */
     private static final Pattern ALERT =
             Pattern.compile("(?:Received fatal alert: |; Alert: |(?:TLSV1|SSLV3)_ALERT_)(\\w+)");
 
@@ -28,31 +28,31 @@ public final class TlsFailure {
     private static final Pattern NOTHING_SHARED = Pattern.compile(
             "no cipher suites in common|is not enabled or supported|are not accepted by server|NO_SHARED_CIPHER|WRONG_CURVE|UNSUPPORTED_PROTOCOL");
 
-    /** In Netty's words. */
+    /** The text of Netty's exception for a connection that closes during the handshake. */
     private static final String CLOSED = "closed while SSL/TLS handshake was in progress";
 
-    /** What Java 17 makes of an alert that is not encrypted yet, as OpenSSL sends it; BoringSSL complains of its length. */
+    /** Java 17's error for an unencrypted alert, which OpenSSL sends. BoringSSL reports a bad packet length instead. */
     private static final String PLAIN_ALERT = "Insufficient buffer remaining for AEAD cipher fragment (2)";
 
     private static final String SUITES = "Compare enabledProtocols and ciphersuites on both sides";
     private static final String TRUST =
             "Check that our certificate is valid today, names this host, and is signed by a CA in the other side's trust store";
 
-    /** Neither text ends with a full stop. The advice is null if there is none. */
+    /** An explanation of a failure. Neither text ends with a period. The advice is null if there is none. */
     private record Finding(String reason, String advice) {}
 
     private TlsFailure() {}
 
     /**
-     * A clause.
+     * Returns the reason for the failure, as a clause for use in a longer message.
      *
-     * @param peer what the other side is: {@code server}, {@code client} or {@code peer}
+     * @param peer the role of the other side: {@code server}, {@code client} or {@code peer}
      */
     public static String reason(Throwable failure, String peer) {
         return finding(failure, peer).reason;
     }
 
-    /** The {@link #reason}, then which certificate was refused and what to do, as far as these are known. */
+    /** Returns the {@link #reason}, followed by the rejected certificate and advice, if these are known. */
     public static String explanation(Throwable failure, String peer) {
         Finding finding = finding(failure, peer);
         return finding.reason + shown(failure) + (finding.advice == null ? "" : ". " + finding.advice);
@@ -86,7 +86,7 @@ public final class TlsFailure {
         return SENT_ALERT.matcher(String.valueOf(cause.getMessage())).replaceFirst("");
     }
 
-    /** The prefix of the keys that apply to connections with this kind of peer. The AdminServer uses the quorum's. */
+    /** Returns the prefix of the configuration keys for connections with this kind of peer. The AdminServer uses the quorum's keys. */
     private static String prefix(String peer) {
         return switch (peer) {
             case "server" -> "zookeeper.ssl.";
@@ -136,7 +136,7 @@ public final class TlsFailure {
         return first == 21 && second == 3;
     }
 
-    /** Whether the other side only closed the connection: somebody may have looked whether the port is open. */
+    /** True if the peer merely closed the connection, as a probe of the port does. */
     public static boolean isDeparture(Throwable failure) {
         return failure instanceof ClosedChannelException
                 || String.valueOf(failure.getMessage()).contains(CLOSED)
@@ -166,7 +166,7 @@ public final class TlsFailure {
                 new Finding(
                         other + " has no TLS version or cipher suite in common with this side" + shown,
                         SUITES + "; with TLS 1.2 a missing client certificate has the same effect");
-            case "internal_error" -> // All that Netty's native engine says of an unknown authority.
+            case "internal_error" -> // Netty's native engine sends only this alert for an unknown CA.
                 new Finding(
                         other + " ended the handshake, perhaps because it does not trust our certificate" + shown,
                         TRUST);

@@ -2,7 +2,7 @@ package io.paddock.common.tls;
 
 import javax.net.ssl.SSLException;
 
-/** A port has answered plaintext with a TLS alert. */
+/** Signals that a port has responded to plaintext with a TLS alert. */
 public final class TlsRequired extends SSLException {
     private static final long serialVersionUID = 1;
 

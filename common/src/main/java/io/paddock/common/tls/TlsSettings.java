@@ -49,11 +49,11 @@ public record TlsSettings(
     private static final List<String> TLS_DEFAULT = List.of("TLSv1.3", "TLSv1.2");
 
     /**
-     * Reads the words, and no file.
+     * Parses the settings without reading any file.
      *
-     * @param prefix of the keys, with the dot
-     * @param values answers the value of a whole key, or null
-     * @param amongServers what is meant for connections between servers has other defaults
+     * @param prefix the prefix of the keys, including the final dot
+     * @param values returns the value of a full key, or null
+     * @param amongServers true for connections between servers, which have different defaults
      */
     public static TlsSettings read(String prefix, UnaryOperator<String> values, boolean amongServers)
             throws TlsProblem {
@@ -71,11 +71,11 @@ public record TlsSettings(
                 store(prefix + "trustStore.", values),
                 protocols(own),
                 prefix
-                        + (words(own.apply("enabledProtocols")).isEmpty()
+                        + (splitList(own.apply("enabledProtocols")).isEmpty()
                                         && !own.apply("protocol").isEmpty()
                                 ? "protocol"
                                 : "enabledProtocols"),
-                words(own.apply("ciphersuites")),
+                splitList(own.apply("ciphersuites")),
                 clientCertificate(prefix, own.apply("clientAuth")),
                 checksServerName,
                 checksServerName && checksClientName,
@@ -85,12 +85,12 @@ public record TlsSettings(
                 supplier.isEmpty() ? null : supplier);
     }
 
-    /** Whether it may take long to judge a certificate: authorities or name services are asked over the network. */
+    /** True if verifying a certificate may be slow, because it needs a revocation check or a DNS lookup. */
     public boolean asksOthers() {
         return revocationLists || (reverseNames && checksServerName);
     }
 
-    /** The files that decide what a context made of this is: what to watch for changes. */
+    /** Returns the store and password files, which the caller should watch for changes. */
     public List<Path> files() {
         List<Path> files = new ArrayList<>();
         if (keyStore != null) {
@@ -103,7 +103,7 @@ public record TlsSettings(
     }
 
     private static List<String> protocols(UnaryOperator<String> own) {
-        List<String> enabled = words(own.apply("enabledProtocols"));
+        List<String> enabled = splitList(own.apply("enabledProtocols"));
         String one = own.apply("protocol");
         if (!enabled.isEmpty()) {
             return enabled;
@@ -157,7 +157,7 @@ public record TlsSettings(
         return value == null ? "" : value;
     }
 
-    /** Any other word would switch a check off, whatever it was meant to do. */
+    /** Accepts only true and false. Otherwise a value such as "yes" would silently disable a check. */
     private static boolean flag(String prefix, UnaryOperator<String> own, String name, boolean fallback)
             throws TlsProblem {
         String word = own.apply(name);
@@ -167,7 +167,7 @@ public record TlsSettings(
         return word.isEmpty() ? fallback : Boolean.parseBoolean(word);
     }
 
-    private static List<String> words(String list) {
+    private static List<String> splitList(String list) {
         return Arrays.stream(list.split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())

@@ -26,7 +26,7 @@ final class TraditionalKey {
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
 
-    /** In the first byte of a DER length: the other bits count the bytes of the length. */
+    /** If this bit is set in the first byte of a DER length, the other bits give the number of length bytes that follow. */
     private static final int LONG_FORM = 0x80;
 
     private static final int SALT_BYTES = 8;
@@ -73,7 +73,7 @@ final class TraditionalKey {
         throw new UnrecoverableKeyException("wrong password");
     }
 
-    /** OpenSSL's EVP_BytesToKey with MD5 and one iteration, as the file format prescribes. */
+    /** Derives the key like OpenSSL's EVP_BytesToKey with MD5 and one iteration, as the file format prescribes. */
     private static byte[] derive(char[] password, byte[] iv, int keyBytes) throws GeneralSecurityException {
         MessageDigest md5 = MessageDigest.getInstance("MD5");
         ByteArrayOutputStream key = new ByteArrayOutputStream();
@@ -89,7 +89,7 @@ final class TraditionalKey {
     }
 
     /**
-     * This key as PKCS#8 (RFC 5208, 5), assuming that it belongs to the public key. The public key supplies the algorithm and the
+     * Returns this key as PKCS#8 (RFC 5208, 5), assuming that it belongs to the public key. The public key supplies the algorithm and the
      * curve, so it does not matter whether the file names the curve in the key, in an EC PARAMETERS block or not at all.
      */
     PKCS8EncodedKeySpec asPkcs8(PublicKey publicKey) {
@@ -107,7 +107,7 @@ final class TraditionalKey {
         return first < LONG_FORM ? 2 : 2 + first - LONG_FORM;
     }
 
-    /** The index after the element that begins at this index; -1 if the element is longer than any key. */
+    /** Returns the index after the element that begins at {@code at}, or -1 if the element is longer than any key. */
     private static int end(byte[] der, int at) {
         int header = headerBytes(der, at);
         if (header > 4) {

@@ -15,15 +15,18 @@ final class TrialHandshake {
 
     private TrialHandshake() {}
 
-    /** Throws if a client that offers all that is enabled would be refused before any certificate is judged. */
+    /**
+     * Returns the context, or throws if a client that offers all enabled versions and cipher suites would fail before certificate
+     * verification.
+     */
     static TlsContext passed(TlsContext context) throws TlsProblem {
         TlsSettings settings = context.settings();
         boolean usual = settings.cipherSuites().isEmpty() && context.protocols().contains("TLSv1.3");
         if (usual || context.ownCertificates().isEmpty()) {
-            return context; // It takes a good part of a start.
+            return context; // Skip the trial, because it adds noticeably to the startup time.
         }
         try {
-            greet(context);
+            exchangeHello(context);
             return context;
         } catch (SSLException e) {
             List<String> keys = context.ownCertificates().stream()
@@ -38,7 +41,7 @@ final class TrialHandshake {
         }
     }
 
-    private static void greet(TlsContext context) throws SSLException {
+    private static void exchangeHello(TlsContext context) throws SSLException {
         SSLEngine client = context.clientEngine("localhost", 0);
         SSLEngine server = context.serverEngine(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         ByteBuffer wire = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
@@ -47,6 +50,6 @@ final class TrialHandshake {
         for (Runnable task = server.getDelegatedTask(); task != null; task = server.getDelegatedTask()) {
             task.run();
         }
-        server.wrap(ByteBuffer.allocate(0), wire.clear()); // Throws what a task has found.
+        server.wrap(ByteBuffer.allocate(0), wire.clear()); // Throws any error from the delegated tasks.
     }
 }
