@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The tracked writes of one client that have no result yet. After a lost connection it decides which of them are sent again.
+ * The tracked writes of one client that have no result yet. After a lost connection, this class decides which of them are sent again.
  *
  * <p>The client sends no other write while {@link #hasLostWrites}, so all lost writes are from one connection. A write is sent again only if
  * neither it nor any later write was executed. So the executed writes are always in the order in which they were first sent.
@@ -31,22 +31,22 @@ public final class WriteLedger<W> {
     /** Sent on the current connection, oldest first. */
     private final ArrayDeque<Entry<W>> unanswered = new ArrayDeque<>();
 
-    /** Sent on an earlier connection, oldest first. No server has reported on them yet. */
+    /** Sent on an earlier connection, oldest first. No server has reported their status yet. */
     private final ArrayDeque<Entry<W>> lost = new ArrayDeque<>();
 
-    /** Lost and not executed. They are older than those in {@link #lost}, whose reports decide whether they may be sent again. */
+    /** Lost and not executed. They are older than the writes in {@link #lost}, whose status decides whether they may be sent again. */
     private final ArrayDeque<Entry<W>> notExecuted = new ArrayDeque<>();
 
-    /** Continues across connections, so that a late write of an old connection is never taken for a newer write. */
+    /** Continues across connections, so that a late write of an old connection is never mistaken for a newer write. */
     private int sequence;
 
     /** How many times the client has added credentials. */
     private int credentials;
 
-    /** The transactions of the writes in {@link #unanswered} have higher zxids. */
+    /** A lower bound: the transactions of the writes in {@link #unanswered} have higher zxids. */
     private long answeredZxid;
 
-    /** The same for {@link #lost}. */
+    /** The transactions of the writes in {@link #lost} have higher zxids. */
     private long lostAfterZxid;
 
     /** See {@link #onDiscarded}. */
@@ -57,8 +57,8 @@ public final class WriteLedger<W> {
     /**
      * Both consumers get writes that were not executed and never will be, oldest first. They must not call this ledger.
      *
-     * @param sendAgain takes a write that the client sends again, with a new xid and before any newer request
-     * @param skip takes a write that must fail instead
+     * @param sendAgain receives a write that the client must send again, with a new xid and before any newer request
+     * @param skip receives a write that must fail instead
      */
     public WriteLedger(Consumer<W> sendAgain, Consumer<W> skip) {
         this.sendAgain = sendAgain;
@@ -75,7 +75,7 @@ public final class WriteLedger<W> {
         }
     }
 
-    /** The server of a new connection has offered tracking, with this zxid. */
+    /** Called when the server of a new connection has offered tracking with this zxid. */
     public void onOffer(long zxid) {
         answeredZxid = zxid;
         discarded = false;
@@ -86,19 +86,22 @@ public final class WriteLedger<W> {
         return TrackedXid.of(sequence, unanswered.size());
     }
 
-    /** The write was sent with {@link #nextXid}. */
+    /** Called after the write was sent with {@link #nextXid}. */
     public void onSent(W write, OpCode type) {
         assert !hasLostWrites() : "a new write would overtake the lost ones";
         unanswered.add(new Entry<>(write, nextXid(), type, credentials));
         sequence++;
     }
 
-    /** The client has sent new credentials. Every later connection starts with them. */
+    /** Called when the client has sent new credentials. Every later connection starts with them. */
     public void onCredentialsAdded() {
         credentials++;
     }
 
-    /** Takes the header of each response, also of a ping. Responses arrive in order, and show no later write of their connection. */
+    /**
+     * Called with the header of each response, including pings. Responses arrive in order, and a response's zxid does not cover any later
+     * write of its connection.
+     */
     public void onResponse(int xid, OpCode type, long zxid) {
         if (TrackedXid.isTracked(xid)) {
             unanswered.remove();
@@ -108,7 +111,7 @@ public final class WriteLedger<W> {
         }
     }
 
-    /** The server closes the connection, and has discarded the writes that have no response. */
+    /** Called when the server announces that it is closing the connection, and has discarded the writes that have no response. */
     public void onDiscarded() {
         discarded = true;
     }
@@ -133,14 +136,17 @@ public final class WriteLedger<W> {
         return lost.isEmpty() ? null : lost.element().write;
     }
 
-    /** Returns a question about each lost write, oldest first. */
+    /** Returns a status request for each lost write, oldest first. */
     public List<GetWriteResult> questions() {
         return lost.stream()
                 .map(entry -> new GetWriteResult(entry.xid, entry.type, lostAfterZxid))
                 .toList();
     }
 
-    /** Takes the status of the oldest lost write. The caller completes that write, unless it was not executed: then a consumer gets it. */
+    /**
+     * Records the status of the oldest lost write. A write that was not executed is passed to one of the consumers. The caller completes any
+     * other write.
+     */
     public void resolveOldest(WriteStatus status) {
         Entry<W> entry = lost.remove();
         if (status != WriteStatus.NOT_EXECUTED) {
@@ -150,7 +156,8 @@ public final class WriteLedger<W> {
         }
         notExecuted.add(entry);
         if (lost.isEmpty()) {
-            // With further credentials, a write could pass another ACL, or give its znode another ACL.
+            // With additional credentials, a resent write could pass a different ACL check, or give its znode a
+            // different ACL.
             notExecuted.forEach(each -> (each.credentials == credentials ? sendAgain : skip).accept(each.write));
             notExecuted.clear();
         }
