@@ -5,7 +5,7 @@ import java.io.IOException;
 /** An fsync that runs while the thread that started it does other work. See {@link Disk#startFsync}. */
 public interface BackgroundFsync {
 
-    /** Nothing to wait for. */
+    /** An fsync that has already completed. */
     BackgroundFsync DONE = new BackgroundFsync() {
         @Override
         public boolean isDone() {

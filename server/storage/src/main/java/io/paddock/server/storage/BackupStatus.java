@@ -23,13 +23,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The note that a successful backup leaves in {@code dataDir/backup-status}, from which the server reports the backup's age.
+ * The status file that a successful backup writes in {@code dataDir/backup-status}. The server uses it to report the backup's age.
  *
  * <p>A file survives restarts and needs no credentials, and no client can forge it. It has a directory of its own, so that a backup job can mount
- * that directory for writing and the data only for reading. Its loss costs only the metrics, so it is not fsynced.
+ * that directory read-write and the data read-only. Losing the file affects only the metrics, so it is not fsynced.
  *
  * @param timeMs when the last successful backup began
- * @param count the successful backups so far
+ * @param count the number of successful backups so far
  */
 public record BackupStatus(long timeMs, long count) {
 
@@ -40,7 +40,7 @@ public record BackupStatus(long timeMs, long count) {
         return dataDir.resolve("backup-status").resolve("last");
     }
 
-    /** Returns null if there is no valid note. */
+    /** Returns null if there is no valid status file. */
     public static BackupStatus read(Path dataDir) throws IOException {
         try (InputStream in = Files.newInputStream(file(dataDir))) {
             Matcher text = TEXT.matcher(new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1));
@@ -50,7 +50,10 @@ public record BackupStatus(long timeMs, long count) {
         }
     }
 
-    /** Replaces the note atomically. What root creates gets the given owner, because the server must be able to read it. */
+    /**
+     * Replaces the status file atomically. New files and directories get the given owner, because the server must be able to read them even
+     * if root runs the backup.
+     */
     public static void recordBackup(Path dataDir, long timeMs, UserPrincipal owner) throws IOException {
         Path file = file(dataDir);
         BackupStatus before = Files.isRegularFile(file) ? read(dataDir) : null;
@@ -77,7 +80,7 @@ public record BackupStatus(long timeMs, long count) {
         }
     }
 
-    /** The server's user can replace any name by a link at any time. So root works in open directories, and follows no link. */
+    /** Writes through open directory handles and follows no links, because the server's user can replace any name with a link at any time. */
     private static void writeAsRoot(SecureDirectoryStream<Path> data, Path file, String text, UserPrincipal owner)
             throws IOException {
         if (!data.getFileAttributeView(PosixFileAttributeView.class).getOwner().equals(owner)) {
@@ -119,7 +122,7 @@ public record BackupStatus(long timeMs, long count) {
         try {
             PrivateFiles.giveTo(path, owner);
         } catch (IOException notRoot) {
-            // The server could not use what stays behind, and its own user could not replace it.
+            // The server could neither use nor replace a leftover file with the wrong owner.
             BusyFiles.delete(path);
             throw notRoot;
         }

@@ -2,12 +2,12 @@ package io.paddock.server.storage;
 
 import io.paddock.server.flow.MemoryBudget;
 
-/** Reads the size of the JVM's heap, for the limits that depend on nothing else. Recovery and the offline tools need no more. */
+/** Provides the JVM's heap size, for the limits that depend only on the heap. Recovery and the offline tools need no other limits. */
 public final class HeapBudget {
 
     public static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
-    /** Its shares of direct memory have no meaning. */
+    /** The budget for this heap. Use only its heap shares: its direct memory shares are meaningless. */
     public static final MemoryBudget SHARES = new MemoryBudget(HEAP_BYTES, HEAP_BYTES, 1);
 
     private HeapBudget() {}

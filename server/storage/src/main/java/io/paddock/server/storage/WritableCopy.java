@@ -20,16 +20,20 @@ final class WritableCopy {
 
     private static final Logger LOG = LoggerFactory.getLogger(WritableCopy.class);
 
-    /** A name that no server takes for data. What a crash has left of it is replaced by the next start, which needs the same copy. */
+    /**
+     * The temporary name, which no server mistakes for a data file. After a crash, the next start makes the same copy again and overwrites
+     * the leftover file.
+     */
     private static final String DRAFT = "paddock.copy";
 
     private WritableCopy() {}
 
-    /** Whenever the machine stops, the name has all the bytes that it had. */
+    /** Replaces the file atomically, so that it has its full content after a crash at any point. */
     static synchronized void replace(Path file) throws IOException {
         Path draft = file.resolveSibling(DRAFT);
         try {
-            Files.copy(file, draft, StandardCopyOption.REPLACE_EXISTING); // Nobody may read it who could not before.
+            // The copy keeps the mode, so it is no more readable than the original.
+            Files.copy(file, draft, StandardCopyOption.REPLACE_EXISTING);
             if (!draft.toFile().setWritable(true)) {
                 throw new IOException(file + " is read-only, and its copy cannot be made writable");
             }
