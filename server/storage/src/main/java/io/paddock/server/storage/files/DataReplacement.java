@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Runs the {@link HistoryReplacement} of a restore or a recovery on real files. */
 public final class DataReplacement {
 
-    /** Writes the snapshot of the new epoch, and whatever follows it. Returns the folders with the previous files. */
+    /** Writes the snapshot of the new epoch and performs any later steps. Returns the folders with the previous files. */
     public interface Steps {
         List<Path> run(Disk disk) throws IOException;
     }
@@ -41,8 +41,10 @@ public final class DataReplacement {
     }
 
     /**
-     * The epoch files keep their permissions. The other files get those of the newest snapshot, but none for "others", because a backup is private.
-     * In an empty directory, all files are private. The caller holds the directory lock.
+     * Runs the steps and returns the folders with the previous files. The caller must hold the directory lock.
+     *
+     * <p>The epoch files keep their permissions. The other files get the permissions of the newest snapshot, except those for "others",
+     * because a backup is private. In an empty directory, all files are private.
      */
     public static List<Path> run(DataDirs directories, long epoch, Steps steps) throws IOException {
         // These empty files hold the permissions while the previous files are moved away.

@@ -68,7 +68,7 @@ public final class FileChanges {
         return put(file, content, file);
     }
 
-    /** The same, but a new file gets the permissions of the model, if that exists. */
+    /** Like {@link #put(Path, byte[])}, but a new file gets the permissions of {@code model} if that file exists. */
     public FileChanges put(Path file, byte[] content, Path model) throws IOException {
         Change change = new Change(file, content, Files.exists(file) ? file : model);
         if (!Arrays.equals(change.previous, content)) {
@@ -135,16 +135,19 @@ public final class FileChanges {
         }
     }
 
-    /** Writes the files up to the first failure, for a caller that cannot go back. */
+    /** Writes the files and stops at the first failure without a rollback. Used by callers that cannot undo their earlier changes. */
     public void write() throws IOException {
         for (Change change : changes) {
             change.write(change.content);
         }
     }
 
-    /** Stops at the first file that cannot be restored, because that file may refer to the earlier ones. Returns the resulting state. */
+    /**
+     * Restores the files in reverse order, and returns a description of the resulting state. Stops at the first file that cannot be
+     * restored, because that file may refer to the earlier ones.
+     */
     private String undo(int failed) {
-        boolean interrupted = Thread.interrupted(); // An interrupt would close each file that this opens.
+        boolean interrupted = Thread.interrupted(); // A pending interrupt would close each file channel.
         int last = failed;
         while (last >= 0 && changes.get(last).undo()) {
             last--;

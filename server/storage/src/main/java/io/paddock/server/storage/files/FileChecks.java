@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** Finds out whether a change of a file would be refused, and changes nothing. Call these before a command's first change, as their messages say so. */
+/**
+ * Checks in advance whether a file can be changed. Call these methods before a command's first change, because their error messages say that
+ * no file was changed.
+ */
 public final class FileChecks {
 
     private static final int STICKY = 01000;
@@ -63,13 +66,13 @@ public final class FileChecks {
         try {
             path.getFileSystem().provider().checkAccess(path, AccessMode.WRITE);
         } catch (AccessDeniedException readOnlyMode) {
-            // The mode of a file does not protect its name.
+            // A read-only file can still be renamed or deleted.
         } catch (FileSystemException e) {
             throw refusal(path, e.getReason(), "Check with lsattr whether it is immutable");
         }
     }
 
-    /** Returns a failure's file and cause. The message of some exceptions has only the file. */
+    /** Returns the file and the cause of a failure. Some exceptions have only the file name as their message. */
     public static String describe(IOException failure) {
         if (failure instanceof FileSystemException e && e.getReason() == null) {
             return e instanceof AccessDeniedException ? e.getMessage() + ": Permission denied" : e.toString();

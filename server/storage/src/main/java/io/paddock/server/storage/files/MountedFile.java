@@ -14,7 +14,7 @@ public final class MountedFile {
 
     private MountedFile() {}
 
-    /** Follows links. */
+    /** True if the path is a mount point. Follows symbolic links. */
     public static boolean isMountPoint(Path path) throws IOException {
         if (!Files.exists(path) || !Files.isReadable(MOUNTS)) {
             return false;
@@ -32,7 +32,7 @@ public final class MountedFile {
                 .anyMatch(fields -> fields.length > 4 && fields[4].equals(escaped));
     }
 
-    /** Throws unless the disk has room for this length. Adds empty lines, and removes them again. */
+    /** Throws unless the disk has space for a file of this length. Tests this by appending empty lines and removing them again. */
     static void tryLength(Path file, int length) throws IOException {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {
             long oldLength = out.length();
@@ -44,7 +44,7 @@ public final class MountedFile {
         }
     }
 
-    /** Returns the new length. */
+    /** Pads the file with empty lines to at least this length, and returns the new length. */
     private static int grow(RandomAccessFile out, int length) throws IOException {
         int oldLength = Math.toIntExact(out.length());
         out.seek(oldLength);
@@ -53,8 +53,9 @@ public final class MountedFile {
     }
 
     /**
-     * Writes in place. The file first grows by empty lines, so a full disk leaves the old text. One write then covers all of that text, so a killed
-     * process leaves no mixture. A power failure during that write can, which is the reason for {@link FileChanges#copyIfMounted}.
+     * Overwrites the file in place. The file is first padded with empty lines, so a full disk leaves the old text intact. A single write
+     * then covers all of the old text, so a killed process never leaves a mix of old and new text. A power failure during that write can
+     * leave a mix, which is the reason for {@link FileChanges#copyIfMounted}.
      */
     static void overwrite(Path file, byte[] text) throws IOException {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {

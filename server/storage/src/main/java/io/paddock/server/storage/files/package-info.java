@@ -1,5 +1,6 @@
 /**
- * How a command changes a server's files: it checks all of them first, keeps their permissions, and says what state a failure leaves.
+ * Changes a server's files on behalf of a command. All files are checked first and keep their permissions. An error message describes the
+ * state in which a failure has left them.
  * {@link FileChanges} does that for configuration files, and {@link DataReplacement} for the data.
  *
  * <p><b>Owner:</b> the calling thread. <b>Uses:</b> {@code storage}, {@code common}.
