@@ -1,18 +1,18 @@
 package io.paddock.server.storage.history;
 
-/** Receives the changes of a log in their order. An argument is valid only for the call. */
+/** Receives the changes of a log in order. The arguments are valid only during the call. */
 interface ChangeVisitor {
 
     void onChange(LoggedChange change);
 
     /**
-     * A session has ended, and its record does not list its ephemerals. Servers before ZooKeeper 3.6 write such records. Later servers do so with
-     * {@code closeSessionTxn.enabled=false}, and Paddock also if the list is too long for a record.
+     * Called when a session has closed and its record does not list its ephemerals. Servers before ZooKeeper 3.6 write such records, and so
+     * do later servers with {@code closeSessionTxn.enabled=false}. Paddock also writes one if the list is too long for a record.
      *
      * @param close a deletion that has no path yet
      */
     default void onUnlistedClose(LoggedChange close) {}
 
-    /** Transactions before this one are missing. */
+    /** Called when transactions before {@code nextZxid} are missing. */
     default void onGap(long nextZxid) {}
 }

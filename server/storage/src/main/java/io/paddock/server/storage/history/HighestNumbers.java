@@ -13,8 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Raises the sequence counters and data versions of a {@link PastSubtree} and of its parent to the highest that the files show for each path, before or
- * after the restore point, however often the znode was created again. A number that has overflowed counts as {@link Integer#MAX_VALUE}.
+ * Raises the sequence counters and data versions of a {@link PastSubtree} and its parent to the highest values that the files show for each
+ * path. Values before and after the restore point count, even if the znode was deleted and recreated. A number that has overflowed counts as
+ * {@link Integer#MAX_VALUE}.
  *
  * <p>Used by one thread.
  */
@@ -34,8 +35,8 @@ public final class HighestNumbers {
     }
 
     /**
-     * Returns the first zxid from the restore point on after which transactions are missing, or {@link #NO_GAP}. The first source must be the one
-     * that the tree was rebuilt from.
+     * Raises the numbers to those in this source. Returns the first zxid at or after the restore point that is followed by a gap, or
+     * {@link #NO_GAP}. The first source must be the one that the tree was rebuilt from.
      */
     public long raiseFrom(HistorySource source) throws IOException {
         try (RetainedLogs logs = new RetainedLogs(source)) {
@@ -48,7 +49,7 @@ public final class HighestNumbers {
             }
             long knownZxid = -1;
             for (SnapshotFile snapshot : logs.snapshots().all()) {
-                // A snapshot adds nothing if the logs lead to it from the previous one.
+                // A snapshot adds nothing if the logs have no gap between the previous snapshot and this one.
                 if (logs.startOfRun(snapshot.zxid()) <= knownZxid + 1 || read(logs.snapshots(), snapshot)) {
                     knownZxid = snapshot.zxid();
                 }
@@ -104,7 +105,10 @@ public final class HighestNumbers {
         return intact != null;
     }
 
-    /** The restored data must not get the version of other, later data. A client that has read that data could overwrite the restored data unseen. */
+    /**
+     * Returns the version that the restored znode needs. The restored data must not share a version with different, later data. Otherwise a
+     * client that has read the later data could overwrite the restored data without noticing.
+     */
     private int versionAfter(int node, int version, long zxid, byte[] data) {
         return version > 0 && zxid >= beforeZxid && !Arrays.equals(data, tree.data(node)) ? version + 1 : version;
     }

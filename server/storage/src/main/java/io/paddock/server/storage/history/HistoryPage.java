@@ -8,9 +8,9 @@ import java.util.List;
  * @param changes newest first
  * @param next where the next page begins; null if the search has reached the oldest log
  * @param oldest the oldest transaction in the logs; null if there is none
- * @param gaps in the part of the history that this page covers, oldest first
+ * @param gaps the gaps in the part of the history that this page covers, oldest first
  * @param warnings sentences about other reasons why changes may be missing
- * @param transactions how many the search has read to find the changes
+ * @param transactions the number of transactions that the search has read to find the changes
  */
 public record HistoryPage(
         List<ZnodeChange> changes,
@@ -20,7 +20,7 @@ public record HistoryPage(
         List<String> warnings,
         long transactions) {
 
-    /** How far back the logs go. */
+    /** The oldest transaction in the logs. */
     public record Oldest(long zxid, long timeMs) {}
 
     /**

@@ -12,10 +12,10 @@ import java.util.Set;
  * @param sinceMs the earliest time, inclusive, by the clock of the leader that made the transaction
  * @param untilMs the latest time, inclusive
  * @param session null for all sessions
- * @param routine false leaves out what locks do all the time: creating an ephemeral or a container, and every delete by the ephemeral's own
+ * @param routine false omits the routine changes of locks: creating an ephemeral or a container, and every delete by the ephemeral's own
  *     session or by the server
  * @param before selects only changes before this position
- * @param limit the most changes on the page
+ * @param limit the maximum number of changes on the page
  */
 public record HistoryQuery(
         Path path,

@@ -13,7 +13,7 @@ import java.util.List;
 /** Finds one page of the changes of a znode or a subtree. Used once, by one thread. */
 public final class HistorySearch {
 
-    /** An estimate of the objects of one change. */
+    /** The estimated heap overhead of one change. */
     private static final int CHANGE_BYTES = 200;
 
     private final HistorySource source;
@@ -52,7 +52,7 @@ public final class HistorySearch {
                 matches = scanFromOldest(log);
             }
             transactions += logs.transactions() - counted;
-            take(matches, ephemerals == null && log > logs.oldest());
+            addMatches(matches, ephemerals == null && log > logs.oldest());
             if (next == null
                     && ephemerals == null
                     && log > logs.oldest()
@@ -62,7 +62,7 @@ public final class HistorySearch {
             }
             log--;
         }
-        // Taken first: a purge during the lookups below does not shorten what was searched.
+        // Read this first, so that a purge during the lookups below does not shorten the reported range.
         HistoryPage.Oldest oldest = logs.oldestTransaction();
         long from = next == null ? 0 : next.zxid();
         long visibleFrom = Math.max(from, oldest == null ? 0 : oldest.zxid() - 1);
@@ -79,7 +79,7 @@ public final class HistorySearch {
         return new NewestMatches(query, query.limit() - changes.size(), source.pageBytes());
     }
 
-    /** Only a pass in the order of time knows which ephemerals a session had at its end. */
+    /** Scans the logs from oldest to newest, because only that order reveals which ephemerals a session had when it closed. */
     private NewestMatches scanFromOldest(int newestLog) throws IOException {
         NewestMatches matches = newMatches();
         boolean started = false;
@@ -94,7 +94,7 @@ public final class HistorySearch {
         return matches;
     }
 
-    private void take(NewestMatches matches, boolean hasOlderLogs) throws IOException {
+    private void addMatches(NewestMatches matches, boolean hasOlderLogs) throws IOException {
         Iterator<LoggedChange> found = matches.newestFirst();
         Position last = null;
         while (found.hasNext() && pageBytes <= source.pageBytes()) {

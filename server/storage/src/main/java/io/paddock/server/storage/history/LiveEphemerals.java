@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Follows the ephemerals that a query covers, and supplies their deletion where the record of a session's end does not list them. The ephemerals that
- * are older than the logs come from a snapshot. Owned by the searching thread.
+ * Tracks the ephemerals that a query covers, and reports their deletion if a closeSession record does not list them. The ephemerals that are
+ * older than the logs come from a snapshot. Owned by the searching thread.
  */
 final class LiveEphemerals implements ChangeVisitor {
 
-    /** An estimate of one ephemeral in both maps, without the bytes of its path. */
+    /** The estimated size of one ephemeral in both maps, excluding its path. */
     private static final int ENTRY_BYTES = 250;
 
     private final HistoryQuery query;
@@ -38,10 +38,10 @@ final class LiveEphemerals implements ChangeVisitor {
     private long bytes;
     private boolean overflowed;
 
-    /** Up to this zxid, a session can end with ephemerals that neither the logs nor the snapshot show. */
-    private long blindUntil;
+    /** Up to this zxid, a closing session may have had ephemerals that neither the logs nor the snapshot show. */
+    private long incompleteUntilZxid;
 
-    private long lastBlindClose = -1;
+    private long lastIncompleteClose = -1;
 
     LiveEphemerals(HistoryQuery query, RetainedSnapshots snapshots, long bytesMax, ChangeVisitor next) {
         this.query = query;
@@ -50,7 +50,7 @@ final class LiveEphemerals implements ChangeVisitor {
         this.next = next;
     }
 
-    /** Also to be called before the first log. */
+    /** Reloads the ephemerals from a snapshot. Must also be called before the first log. */
     @Override
     public void onGap(long nextZxid) {
         for (SnapshotFile snapshot : snapshots.reaching(nextZxid)) {
@@ -64,12 +64,12 @@ final class LiveEphemerals implements ChangeVisitor {
                 }
             });
             if (zxids != null) {
-                blindUntil = Math.max(snapshot.zxid(), zxids.newestChange());
+                incompleteUntilZxid = Math.max(snapshot.zxid(), zxids.newestChange());
                 return;
             }
         }
         clear();
-        blindUntil = nextZxid == 1 ? 0 : Long.MAX_VALUE; // ZooKeeper 3.4 starts without a snapshot.
+        incompleteUntilZxid = nextZxid == 1 ? 0 : Long.MAX_VALUE; // ZooKeeper 3.4 starts without a snapshot.
     }
 
     @Override
@@ -89,8 +89,8 @@ final class LiveEphemerals implements ChangeVisitor {
 
     @Override
     public void onUnlistedClose(LoggedChange close) {
-        if (close.zxid <= blindUntil && query.accepts(close)) {
-            lastBlindClose = close.zxid;
+        if (close.zxid <= incompleteUntilZxid && query.accepts(close)) {
+            lastIncompleteClose = close.zxid;
         }
         int index = 0;
         for (Path path : List.copyOf(bySession.getOrDefault(close.session, Set.of()))) {
@@ -99,11 +99,11 @@ final class LiveEphemerals implements ChangeVisitor {
         }
     }
 
-    /** Returns why deletions at or after this zxid may be missing. */
+    /** Returns the reasons why deletions at or after this zxid may be missing. */
     List<String> warnings(long fromZxid) {
         List<String> warnings = new ArrayList<>();
-        if (lastBlindClose >= fromZxid) {
-            warnings.add("Up to zxid " + Zxid.toHex(lastBlindClose) + ", the end of a session may have deleted"
+        if (lastIncompleteClose >= fromZxid) {
+            warnings.add("Up to zxid " + Zxid.toHex(lastIncompleteClose) + ", the end of a session may have deleted"
                     + " ephemerals that are older than the logs. These logs do not list such deletions.");
         }
         if (overflowed) {

@@ -30,7 +30,7 @@ final class LoggedChange {
     /** The path of an ephemeral that was deleted with its session. Such a change has no body. Null for other changes. */
     Path ephemeral;
 
-    /** Holds the path, which is the first field of every body. Valid only during the visit. */
+    /** Holds the path, which is the first field of every body. Valid only during the visitor's call. */
     byte[] bytes;
 
     int pathFrom;
@@ -45,7 +45,7 @@ final class LoggedChange {
         pathLength = path.length();
     }
 
-    /** Copies everything that stays valid after the visit. */
+    /** Copies the fields that stay valid after the visitor's call. */
     void copyFrom(LoggedChange other) {
         zxid = other.zxid;
         index = other.index;
@@ -59,17 +59,17 @@ final class LoggedChange {
         ephemeral = other.ephemeral;
     }
 
-    /** Only during the visit. */
+    /** Returns the path. May be called only from the visitor. */
     Path path() {
         return ephemeral != null ? ephemeral : Path.ofUtf8(Arrays.copyOfRange(bytes, pathFrom, pathFrom + pathLength));
     }
 
-    /** Only during the visit. Returns the change as a transaction of its own. */
+    /** Returns the change as a separate transaction. May be called only from the visitor. */
     LoggedTxn decode() {
         return decode(bytes, pathFrom - Integer.BYTES);
     }
 
-    /** As {@link #decode()}, with a body that was read again. Throws {@link io.paddock.common.wire.MalformedRecord}. */
+    /** Like {@link #decode()}, but for a body that was read from the file again. Throws {@link io.paddock.common.wire.MalformedRecord}. */
     LoggedTxn decode(byte[] in, int bodyFrom) {
         WireOutput out = new WireOutput(TxnHeader.BYTES);
         new TxnHeader(session, 0, zxid, timeMs, type).write(out);

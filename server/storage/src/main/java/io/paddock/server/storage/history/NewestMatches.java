@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class NewestMatches implements ChangeVisitor {
 
-    /** An estimate of an entry of {@link #owners}, without the bytes of its path. */
+    /** The estimated size of an entry of {@link #owners}, excluding its path. */
     private static final int OWNER_BYTES = 120;
 
     private final HistoryQuery query;
@@ -52,7 +52,10 @@ final class NewestMatches implements ChangeVisitor {
         }
     }
 
-    /** Knows only the ephemerals that this scan has created and has room for. {@link PreviousStates} judges the other deletes. */
+    /**
+     * True for the routine changes of locks. Recognizes a delete only if this scan has seen the ephemeral's creation and had memory to
+     * record it. {@link PreviousStates} classifies the other deletes.
+     */
     private boolean isRoutine(LoggedChange change) {
         Operation operation = Operation.of(change.type);
         if (operation != Operation.CREATE && operation != Operation.DELETE) {
@@ -81,7 +84,7 @@ final class NewestMatches implements ChangeVisitor {
         return metUnlistedClose;
     }
 
-    /** Whether any change had a path that the query covers, even if a filter has left it out. */
+    /** Whether any change had a path that the query covers, even if a filter has excluded the change. */
     boolean metPath() {
         return metPath;
     }

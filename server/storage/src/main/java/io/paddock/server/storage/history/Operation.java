@@ -16,12 +16,12 @@ public enum Operation {
         this.text = text;
     }
 
-    /** The name that operators read and type. */
+    /** Returns the name that is used in output and in options. */
     public String text() {
         return text;
     }
 
-    /** Returns null for a transaction that names no znode or changes none. */
+    /** Returns null for a transaction type that names no znode or changes none. */
     static Operation of(OpCode type) {
         return switch (type) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> CREATE;

@@ -18,12 +18,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Rebuilds one subtree as it was before a transaction, from a snapshot and the logs after it, or from complete logs. The tree holds only that subtree and its ancestors, so
- * a running server can afford it. Used once, by one thread.
+ * Rebuilds one subtree as it was before a transaction, from a snapshot and the later logs, or from a complete set of logs. The tree holds
+ * only that subtree and its ancestors, so a running server has enough memory for it. Used once, by one thread.
  */
 public final class PastSubtree {
 
-    /** The files cannot give that state. The message says why, and what to do. */
+    /** The requested state cannot be rebuilt from the files. The message says why, and what to do. */
     public static final class Unavailable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -32,7 +32,7 @@ public final class PastSubtree {
         }
     }
 
-    /** Ends a scan from inside a visitor. */
+    /** Aborts a scan from inside a visitor. */
     private static final class TooLarge extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -53,7 +53,7 @@ public final class PastSubtree {
     }
 
     /**
-     * Returns a tree that has the znode {@code root}. The transaction {@code beforeZxid} must be in the logs.
+     * Returns a tree that contains the znode {@code root}. The transaction {@code beforeZxid} must be in the logs.
      *
      * <p>The subtree of {@code /} lacks {@code /zookeeper}. Servers maintain the member list and the quota counts there, and a restore must not
      * overwrite them with old values.
@@ -96,7 +96,10 @@ public final class PastSubtree {
         return checked();
     }
 
-    /** An ensemble can begin in any epoch, and also with the data of a standalone server. The digest shows whether its tree was empty. */
+    /**
+     * True if the transaction was applied to an empty tree, which its digest shows. The zxid is not enough: an ensemble can begin in any
+     * epoch, and also with the data of a standalone server.
+     */
     private boolean isFirstEver(LoggedTxn txn) {
         if (txn == null || Zxid.counter(txn.zxid()) != 1) {
             return false;

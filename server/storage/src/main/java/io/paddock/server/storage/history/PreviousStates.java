@@ -22,10 +22,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds what the changes of a page replaced: the value before a setData, the ACL before a setAcl, and the mode of a znode that the server cleaned up.
+ * Looks up the states that the changes of a page replaced: the value before a setData, the ACL before a setAcl, and the mode of a znode that
+ * the server cleaned up.
  *
- * <p>The answer is the last earlier write in the logs. If the logs have none since their last gap, it is in a snapshot. The lookup holds only the paths
- * of the page, so it needs no copy of the subtree. Used once, by the searching thread.
+ * <p>The previous state comes from the last earlier write in the logs. If the logs have no such write since their last gap, it comes from a
+ * snapshot. The lookup holds only the paths of the page, so it needs no copy of the subtree. Used once, by the searching thread.
  */
 final class PreviousStates {
 
@@ -86,7 +87,7 @@ final class PreviousStates {
         }
     }
 
-    /** The lookups of one part of one znode, oldest first, and the first of them that a scan has not passed. */
+    /** The lookups for one part of one znode, oldest first. {@code next} is the index of the first lookup that the scan has not passed. */
     private static final class Queue {
         final List<Lookup> lookups = new ArrayList<>();
         int next;
@@ -100,10 +101,10 @@ final class PreviousStates {
 
     private final Map<Path, Map<Part, Queue>> wanted = new HashMap<>();
 
-    /** The hashes of the wanted paths. They spare the scan an object for every other path. */
+    /** The hashes of the wanted paths. They let the scan skip other paths without allocating an object. */
     private final BitSet filter = new BitSet(FILTER_BITS);
 
-    /** When the logs have been read up to this count, a snapshot is the shorter way. */
+    /** Once this many log bytes have been read, the lookup switches to a snapshot, which is then faster. */
     private final long readBytesEnd;
 
     private long bytesLeft;
@@ -116,7 +117,7 @@ final class PreviousStates {
         this.readBytesEnd = logs.bytesRead() + source.pageReadBytes();
     }
 
-    /** Returns the changes, which are newest first, with what they replaced. Leaves out unwanted routine deletes. */
+    /** Returns the changes, newest first, with the states that they replaced. Omits routine deletes unless the query includes them. */
     List<ZnodeChange> addTo(List<ZnodeChange> changes) throws IOException {
         List<Lookup> all = changes.stream()
                 .map(change -> new Lookup(change, Part.replacedBy(change, query)))
@@ -200,7 +201,10 @@ final class PreviousStates {
         });
     }
 
-    /** No write lies between the start of a run of logs and the change, so every snapshot in that range has the answer. */
+    /**
+     * Resolves the remaining lookups from snapshots. There is no write between the start of the gap-free run of logs and the change, so
+     * every snapshot in that range has the previous state.
+     */
     private void searchSnapshots(List<Lookup> needed) {
         Map<Long, List<Lookup>> byRun = new TreeMap<>();
         for (Lookup lookup : needed) {
@@ -224,7 +228,7 @@ final class PreviousStates {
     }
 
     private void onNode(byte[] in, int path, int pathLength, int data, int dataLength, List<Acl> acl, int stat) {
-        // A snapshot gives the root the empty path.
+        // In a snapshot, the root has the empty path.
         Map<Part, Queue> parts = pathLength == 0 ? wanted.get(Path.ROOT) : wantedAt(in, path, pathLength);
         if (parts == null) {
             return;
@@ -241,7 +245,10 @@ final class PreviousStates {
         });
     }
 
-    /** A fuzzy snapshot may already contain the change, or a later one. */
+    /**
+     * True if the snapshot shows the znode as it was just before the change. A fuzzy snapshot may already contain the change, or a later
+     * one.
+     */
     private static boolean isRightBefore(Lookup lookup, StatPersisted node, List<Acl> acl) {
         int version = lookup.change.version() - 1;
         return node.czxid() < lookup.zxid()

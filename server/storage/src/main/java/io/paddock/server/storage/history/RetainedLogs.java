@@ -29,13 +29,13 @@ import java.util.TreeMap;
  * class records the gap and continues.
  *
  * <ol>
- *   <li>A log counts up to the first transaction of the next log. So a transaction that two logs hold is seen once.
- *   <li>Nothing after the source's committed zxid counts. A leader truncates only uncommitted records, so what counts
- *       never changes.
+ *   <li>A log is used only up to the first transaction of the next log. So a transaction that is in two logs is seen once.
+ *   <li>Records after the source's committed zxid are ignored. A leader truncates only uncommitted records, so the visible records never
+ *       change.
  *   <li>A purge deletes the oldest logs. A log that has vanished therefore ends the visible history. An open log stays
  *       readable.
- *   <li>The last transactions of an epoch may never have been committed. They were if a later epoch follows them
- *       without a gap, because a leader proposes only after a quorum has its history.
+ *   <li>The last transactions of an epoch may never have been committed. They are committed if a later epoch follows them without a gap,
+ *       because a leader proposes only after a quorum has its history.
  * </ol>
  *
  * <p>Owned by the searching thread.
@@ -44,10 +44,13 @@ final class RetainedLogs implements Closeable {
 
     private static final int REPORT_BYTES = 256 << 10;
 
-    /** Beyond this many, neighbouring gaps are joined. */
+    /** Above this number of gaps, adjacent gaps are merged. */
     private static final int GAPS_MAX = 1_000;
 
-    /** {@code startsWithError}: ZooKeeper can give a failed request the zxid of the transaction before it (storage, hazard H5). */
+    /**
+     * One log file. {@code startsWithError} is needed because ZooKeeper can give a failed request the zxid of the preceding transaction
+     * (storage, hazard H5).
+     */
     private record Log(LogFile file, long firstTimeMs, boolean startsWithError) {}
 
     /** The last transaction of an epoch in these logs, and whether rule 4 or the source proves that it was committed. */
@@ -90,12 +93,12 @@ final class RetainedLogs implements Closeable {
         return snapshots;
     }
 
-    /** The number of the oldest log that is still there. */
+    /** Returns the number of the oldest log that still exists. */
     int oldest() {
         return oldest;
     }
 
-    /** Null if there is no log. */
+    /** Returns the zxid and time of the oldest transaction, or null if there is no log. */
     HistoryPage.Oldest oldestTransaction() {
         return oldest < logs.size() ? new HistoryPage.Oldest(firstZxid(oldest), logs.get(oldest).firstTimeMs) : null;
     }
@@ -129,24 +132,24 @@ final class RetainedLogs implements Closeable {
         return log;
     }
 
-    /** The gaps that scans have found, by the zxid before each gap. */
+    /** Returns the gaps that scans have found, keyed by the zxid before each gap. */
     NavigableMap<Long, Gap> gaps() {
         return gaps;
     }
 
-    /** Returns the oldest zxid from which the logs lead to this zxid without a known gap. */
+    /** Returns the oldest zxid from which the logs continue to this zxid without a known gap. */
     long startOfRun(long zxid) {
         Map.Entry<Long, Gap> gap = gaps.lowerEntry(zxid);
         long first = oldest < logs.size() ? firstZxid(oldest) : Long.MAX_VALUE;
         return gap == null ? first : Math.max(first, gap.getValue().before());
     }
 
-    /** The number of transactions that all scans have read. */
+    /** Returns the number of transactions that all scans have read. */
     long transactions() {
         return transactions;
     }
 
-    /** The bytes of those transactions. */
+    /** Returns the total size of the transactions that all scans have read. */
     long bytesRead() {
         return bytesRead;
     }
@@ -158,10 +161,10 @@ final class RetainedLogs implements Closeable {
         return scan != null && scan.last == zxid;
     }
 
-    /** Whether the files prove that this transaction, which a scan has shown, was committed. */
+    /** Whether the files prove that this transaction was committed. The zxid must come from a scan. */
     boolean isConfirmed(long zxid) throws IOException {
         long epoch = Zxid.epoch(zxid);
-        // Only a standalone server has epoch 0, and it keeps whatever its log holds.
+        // Only a standalone server has epoch 0, and it never discards a logged transaction.
         if (epoch == 0 || epoch == Zxid.epoch(source.committedZxid())) {
             return true;
         }
@@ -175,9 +178,9 @@ final class RetainedLogs implements Closeable {
     }
 
     /**
-     * Shows the changes of one log to the visitor.
+     * Passes the changes of one log to the visitor.
      *
-     * @param lastZxid later transactions are not shown
+     * @param lastZxid later transactions are skipped
      * @return false if the log was purged
      */
     boolean scan(int log, long lastZxid, ChangeVisitor visitor) throws IOException {
@@ -193,7 +196,7 @@ final class RetainedLogs implements Closeable {
         try {
             scan.readRecords();
         } catch (IOException e) {
-            if (openFile.size() >= size) { // Otherwise the server has cut off padding or uncommitted records.
+            if (openFile.size() >= size) { // Otherwise the server has truncated the file during the scan.
                 throw e;
             }
         }
@@ -201,7 +204,10 @@ final class RetainedLogs implements Closeable {
         return scan;
     }
 
-    /** Reads and decodes a change that a scan has shown. Returns null if its log was purged, or if the change is malformed, which is a gap. */
+    /**
+     * Reads and decodes a change that a scan has found. Returns null if its log was purged or the change is malformed. A malformed change is
+     * recorded as a gap.
+     */
     Txn read(LoggedChange change) throws IOException {
         ByteBuffer body = ByteBuffer.allocate(change.ephemeral == null ? change.bodyLength : 0);
         if (body.hasRemaining() && !open(change.log)) {
@@ -298,7 +304,7 @@ final class RetainedLogs implements Closeable {
                 if (reader.zxid() > lastOwn) {
                     return;
                 } else if (reader.zxid() > last) {
-                    take(reader, splitter);
+                    visitRecord(reader, splitter);
                 }
                 if (reader.offset() - reported >= REPORT_BYTES) {
                     source.onRead().accept(reader.offset() - reported);
@@ -316,12 +322,12 @@ final class RetainedLogs implements Closeable {
             return new LogFileReader(openFile, logs.get(log).file, Long.MAX_VALUE);
         }
 
-        private void take(LogFileReader reader, TxnSplitter splitter) {
+        private void visitRecord(LogFileReader reader, TxnSplitter splitter) {
             long zxid = reader.zxid();
             if (zxid > source.committedZxid()) {
                 return;
             } else if (zxid != last + 1) {
-                cross(zxid);
+                checkForGap(zxid);
             }
             stopped = zxid >= lastWanted;
             if (zxid > lastWanted) {
@@ -340,14 +346,14 @@ final class RetainedLogs implements Closeable {
 
         void finish() {
             if (nextLog == null && !stopped) {
-                cross(Long.MAX_VALUE);
+                checkForGap(Long.MAX_VALUE);
             } else if (nextLog != null && !stopped && nextLog.file.zxid() > last + 1) {
-                cross(nextLog.file.zxid());
+                checkForGap(nextLog.file.zxid());
             }
         }
 
-        /** Judges the step to a transaction that is not the next of the same epoch, or to the end of the logs. */
-        private void cross(long next) {
+        /** Called at a jump in the zxids and at the end of the logs. Records a gap if transactions are missing there. */
+        private void checkForGap(long next) {
             boolean atEnd = next == Long.MAX_VALUE;
             SnapshotFile received = snapshots.showingTransactionsBetween(last, next);
             String reason = null;

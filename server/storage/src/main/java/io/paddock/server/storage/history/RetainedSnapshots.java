@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The snapshots of a source, and what they say about its logs. Owned by the searching thread. */
+/** The snapshots of a source, and the facts that they prove about its logs. Owned by the searching thread. */
 final class RetainedSnapshots {
 
     private final HistorySource source;
@@ -29,7 +29,7 @@ final class RetainedSnapshots {
                 .toList();
     }
 
-    /** Oldest first. */
+    /** Returns all snapshots, oldest first. */
     List<SnapshotFile> all() {
         return files;
     }
@@ -58,8 +58,8 @@ final class RetainedSnapshots {
     }
 
     /**
-     * Returns a snapshot that contains transactions between these two, or null. The zxids of a log cannot show that the end of an epoch is missing.
-     * ZooKeeper keeps its logs when it receives a snapshot from the leader, so only that snapshot shows it.
+     * Returns a snapshot that contains transactions between these two zxids, or null. The zxids of a log cannot show that the end of an
+     * epoch is missing. ZooKeeper keeps its logs when it receives a snapshot from the leader, so only that snapshot reveals the gap.
      */
     SnapshotFile showingTransactionsBetween(long after, long before) {
         for (SnapshotFile file : files) {
@@ -70,7 +70,10 @@ final class RetainedSnapshots {
         return null;
     }
 
-    /** A snapshot that is named after the start of an epoch can also be a new leader's own, which hides nothing. */
+    /**
+     * True if the snapshot contains a change after that zxid. A snapshot that is named after the start of an epoch may instead be a new
+     * leader's own snapshot, which implies no gap.
+     */
     private boolean showsChange(SnapshotFile file, long after) {
         long newest = newestChanges.computeIfAbsent(file, unread -> {
             SnapshotScan.Zxids zxids = scan(unread, (bytes, path, pathLength, data, dataLength, acl, stat) -> {});

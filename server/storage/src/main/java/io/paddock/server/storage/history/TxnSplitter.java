@@ -13,15 +13,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the changes of znodes in an encoded transaction, and decodes no more than the position of each path (storage,
- * section 4.2). Owned by the searching thread.
+ * Finds the znode changes in an encoded transaction, and decodes only the position of each path (storage, section 4.2). Owned by the
+ * searching thread.
  */
 final class TxnSplitter {
 
     static final int ZXID_AT = Long.BYTES + Integer.BYTES;
     static final int TIME_AT = ZXID_AT + Long.BYTES;
 
-    /** The type and the length of a multi's part. */
+    /** The size of the type and length fields before each part of a multi. */
     private static final int PART_PREFIX_BYTES = 2 * Integer.BYTES;
 
     private final LoggedChange change = new LoggedChange();
@@ -37,7 +37,7 @@ final class TxnSplitter {
         change.log = log;
     }
 
-    /** Throws {@link MalformedRecord} if the payload is no transaction. */
+    /** Passes each change to the visitor. Throws {@link MalformedRecord} if the payload is not a valid transaction. */
     void split(byte[] payload, int from, int length, long fileOffset) {
         bytes = payload;
         toFileOffset = fileOffset - from;
@@ -76,7 +76,7 @@ final class TxnSplitter {
         }
     }
 
-    /** The record has four forms, which only the decoder should tell apart. */
+    /** Uses the full decoder, because a closeSession record has four possible formats. */
     private void splitClose(int from, int length) {
         Txn close =
                 LoggedTxn.decode(Arrays.copyOfRange(bytes, from, from + length)).txn();

@@ -14,8 +14,8 @@ import java.util.List;
  * @param session 0 if the server made the change
  * @param confirmed false if the files do not prove that the transaction was committed
  * @param version the new version of the data or the ACL; 0 for a create or a delete
- * @param after what the change wrote
- * @param before what it replaced, as far as the files tell
+ * @param after the state that the change wrote
+ * @param before the state that the change replaced, as far as the files show it
  */
 public record ZnodeChange(
         Position position,
@@ -32,15 +32,15 @@ public record ZnodeChange(
     /** The kind of transaction that made the change. */
     public enum Cause {
         REQUEST,
-        /** A multi, which is also the form of a recursive delete. */
+        /** A multi. A recursive delete is also logged as a multi. */
         MULTI,
-        /** The log does not say whether the session was closed or expired. */
+        /** The end of the owning session. The log does not record whether the session was closed or expired. */
         SESSION_END,
         /** The server deleted a TTL znode or a container. The mode in {@link ZnodeChange#before} says which. */
         CLEANUP
     }
 
-    /** How long a znode lives. */
+    /** The lifetime of a znode. */
     public enum Mode {
         PERSISTENT,
         EPHEMERAL,
@@ -65,7 +65,7 @@ public record ZnodeChange(
         }
     }
 
-    /** The data of a znode. The bytes are null if they are too many to keep. */
+    /** The data of a znode. {@code bytes} is null if the data is too large to keep. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Value(int length, byte[] bytes) {
 
@@ -87,10 +87,10 @@ public record ZnodeChange(
 
         static final State NONE = new State(null, null, null);
 
-        /** An estimate of the objects of an ACL entry. */
+        /** The estimated heap overhead of an ACL entry. */
         private static final int ACL_ENTRY_BYTES = 64;
 
-        /** Returns what a transaction writes. */
+        /** Returns the state that a transaction writes. */
         static State of(Txn txn, long valueBytesMax) {
             if (txn instanceof Txn.Create create) {
                 return new State(Value.of(create.value(), valueBytesMax), orOpen(create.acl()), Mode.of(create));

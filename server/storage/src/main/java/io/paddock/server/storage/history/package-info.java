@@ -8,8 +8,8 @@
  *   <li>{@code RetainedLogs} decides for both which records belong to the history, where the history has gaps, and what is known to be committed.
  * </ul>
  *
- * <p>This package only reads, and a server may write and purge the files meanwhile. Its memory is limited by {@link HistorySource#memoryBytes}, whatever
- * the length of the logs.
+ * <p>This package only reads, and a server may write and purge the files concurrently. {@link HistorySource#memoryBytes} limits its memory,
+ * regardless of the length of the logs.
  *
  * <p><b>Owner:</b> the thread that runs a search. <b>Uses:</b> {@code storage.log}, {@code storage.snapshot}, {@code storage.recovery}, {@code tree},
  * {@code txn}.
