@@ -26,7 +26,7 @@ public final class BackgroundFileWork implements AutoCloseable {
     private final Step step;
     private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
 
-    /** The range of the last step that was begun. */
+    /** The file range of the most recently started step. */
     private long from;
 
     private long to;
@@ -35,7 +35,7 @@ public final class BackgroundFileWork implements AutoCloseable {
         this.step = step;
     }
 
-    /** All before this position may be worked on. Never waits. */
+    /** Reports that the file before this position is ready for background work. Never blocks. */
     public void reached(long position) {
         if (position - to >= STRIDE_BYTES && isIdle()) {
             long start = to;
@@ -45,12 +45,12 @@ public final class BackgroundFileWork implements AutoCloseable {
         }
     }
 
-    /** How far steps have ended well. */
+    /** Returns the position up to which the steps have completed successfully. */
     public long done() {
         return isIdle() ? to : from;
     }
 
-    /** Waits for the step that runs, and answers how far all is done. Throws what any step has thrown. */
+    /** Waits for the running step, and returns the position up to which the work is done. Rethrows the failure of any step. */
     public long await() throws IOException {
         try {
             running.join();
@@ -67,7 +67,7 @@ public final class BackgroundFileWork implements AutoCloseable {
         }
     }
 
-    /** Waits for the step that runs, whatever becomes of it. */
+    /** Waits for the running step, and ignores its failure. */
     @Override
     public void close() {
         running.exceptionally(failure -> null).join();

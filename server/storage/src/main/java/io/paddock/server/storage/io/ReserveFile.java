@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that holds disk space for the time when another program has taken the rest. It gives the space back in small parts, just before each
- * write that needs one, so the other program gets little of it. Nobody reads the file, and it may be deleted at any time.
+ * A file that reserves disk space in case another program fills the disk. The space is released in small parts, just before each write that
+ * needs it, so the other program gets little of it. The file is never read, and may be deleted at any time.
  *
  * <p>Thread-safe.
  */
@@ -21,7 +21,7 @@ public final class ReserveFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReserveFile.class);
 
-    /** For the last partial block of a write, and for the file system's metadata. */
+    /** Extra space for the last partial block of a write, and for the file system's metadata. */
     private static final long SLACK_BYTES = 16 << 10;
 
     private static final int CHUNK_BYTES = 256 << 10;
@@ -50,17 +50,17 @@ public final class ReserveFile {
         return bytes;
     }
 
-    /** The largest size that the file has had in this process. */
+    /** Returns the largest size that the file has had in this process. */
     public long peakBytes() {
         return peakBytes;
     }
 
-    /** The free space of the file system, without this file. */
+    /** Returns the free space of the file system, not counting this file. */
     public long freeBytes() {
         return disk.freeBytes(directory);
     }
 
-    /** What the server can still write: the free space and this file. */
+    /** Returns the space that the server can still use: the free space plus the size of this file. */
     public long availableBytes() {
         return freeBytes() + bytes;
     }
@@ -97,7 +97,7 @@ public final class ReserveFile {
         if (bytes >= targetBytes) {
             return;
         }
-        // Random, because a compressing file system would store zeros in no space.
+        // Use random data, because zeros would take no space on a compressing file system.
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
         while (chunk.hasRemaining()) {
             chunk.putLong(ThreadLocalRandom.current().nextLong());

@@ -5,11 +5,11 @@ package io.paddock.server.storage.io;
 public interface WritePace {
     int PIECE_BYTES_MAX = 16 << 20;
 
-    /** Of the next piece. */
+    /** Returns the size of the next piece. */
     default int pieceBytes() {
         return PIECE_BYTES_MAX;
     }
 
-    /** A piece is with the disk, which took so long over it. It may wait. */
+    /** Called after a piece has been fsynced, with the duration of the fsync. May block to slow the writer. */
     void onForced(long tookNanos);
 }
