@@ -11,20 +11,20 @@ import java.nio.ByteBuffer;
 /**
  * Appends large batches to the log with direct I/O, which saves the copy into the page cache (decision 0006).
  *
- * <p>It writes directly only whole blocks beyond the end of the file, of which the cache cannot have a copy. The partial blocks around them use the
- * cache. The three writes are in order, so a reader sees the file grow as usual. The file still needs an fsync.
+ * <p>It uses direct I/O only for whole blocks beyond the end of the file, which cannot be in the cache. The partial blocks before and after
+ * them go through the cache. The three writes are in order, so a reader sees the file grow as usual. The file still needs an fsync.
  *
  * <p>Owned by its {@link LogWriter}.
  */
 final class DirectWriter implements Closeable {
 
-    /** A direct write waits for the disk once more. That costs more than the copy of a shorter batch. */
+    /** The smallest batch for direct I/O. A direct write adds a wait for the disk, which costs more than copying a smaller batch. */
     static final int BYTES_MIN = 64 << 10;
 
     private final TxnLogListener listener;
     private final boolean enabled;
 
-    /** An fsync of the current file was fast. On a slow disk, the extra wait costs more than the copy of any batch. */
+    /** True once an fsync of the current file was fast. On a slow disk, the extra wait costs more than copying any batch. */
     private boolean diskIsFast;
 
     /** The system has refused direct I/O for the current file. */
@@ -70,7 +70,7 @@ final class DirectWriter implements Closeable {
         return true;
     }
 
-    /** Ends the current file. */
+    /** Closes the direct descriptor, and resets the state for the next file. */
     @Override
     public void close() throws IOException {
         DiskFile open = direct;

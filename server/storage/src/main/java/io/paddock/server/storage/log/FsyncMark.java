@@ -10,13 +10,13 @@ import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 
 /**
- * What the file {@code paddock.forced} says about a log: how much of it is known to be durable.
+ * The content of the file {@code paddock.forced}, which records how much of a log is known to be durable.
  *
  * <p>The file has five int64: the zxid in the log's name, the durable bytes, the checksum and the time of the log's first record, and the CRC-32 of
  * these four. The first record identifies the log, because ZooKeeper may have created another log of that name.
  *
- * @param bytes how much of the log has been fsynced, at least
- * @param perBatch whether the mark was written after each batch, so that any later bytes were recent when the server stopped
+ * @param bytes a lower bound for the fsynced length of the log
+ * @param perBatch whether the mark was written after each batch, so that any later bytes were written shortly before the server stopped
  */
 public record FsyncMark(long bytes, boolean perBatch) {
 
@@ -25,7 +25,10 @@ public record FsyncMark(long bytes, boolean perBatch) {
     static final FsyncMark NONE = new FsyncMark(0, false);
     static final int BYTES = 5 * Long.BYTES;
 
-    /** Release 1.0.0 wrote the zxid, the bytes, and a CRC-32 of both and of the start of the log, every 32 MB. */
+    /**
+     * The size of the mark that release 1.0.0 wrote every 32 MB: the zxid, the durable bytes, and a CRC-32 over both and the start of the
+     * log.
+     */
     private static final int OLD_BYTES = 3 * Long.BYTES;
 
     private static final int OLD_START_BYTES = 512;
@@ -72,8 +75,8 @@ public record FsyncMark(long bytes, boolean perBatch) {
     }
 
     /**
-     * After the reader's last record: whether the mark proves that the history once went on. A mark proves nothing if a later log has records,
-     * because ZooKeeper continues without moving it.
+     * True if the mark proves that the log once had more records than the reader found. Call after the reader's last record. The mark proves
+     * nothing if a later log has records, because ZooKeeper continues without updating the mark.
      */
     static boolean isAheadOf(Disk disk, Path directory, TxnLogReader reader) throws IOException {
         Path newest = reader.newestWithRecords();
@@ -101,7 +104,7 @@ public record FsyncMark(long bytes, boolean perBatch) {
                 || disk.exists(LogFile.in(directory, zxid).path());
     }
 
-    /** Before the first fsync, a power failure can leave anything in place of the first record. */
+    /** True if the log starts with a valid record. A power failure before the first fsync can leave arbitrary bytes there. */
     private static boolean startsWithRecord(Disk disk, Path log) throws IOException {
         try (LogFileReader reader = new LogFileReader(
                 disk.read(log), LogFile.in(log.toAbsolutePath().getParent(), zxidOf(log)), Long.MAX_VALUE)) {

@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link FsyncMark} of one log current. Owned by the thread that writes the log.
+ * Keeps the {@link FsyncMark} of one log up to date. Owned by the thread that writes the log.
  *
- * <p>The mark is written after each batch, which is enough to survive the process. It is fsynced rarely, and in the background, so that no
- * batch waits for it.
+ * <p>The mark is written after each batch, which is enough to survive a process crash. It is fsynced rarely and in the background, so that
+ * no batch waits for it.
  */
 final class FsyncMarkWriter implements Closeable {
 
@@ -24,7 +24,7 @@ final class FsyncMarkWriter implements Closeable {
     /** The mark of a busy log is fsynced at this interval. */
     static final long UNSYNCED_MS_MAX = 5_000;
 
-    /** How soon a due fsync is tried again while the previous one still runs. */
+    /** The delay before a due fsync is retried, if the previous fsync is still running. */
     private static final long RETRY_MS = 100;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -36,7 +36,7 @@ final class FsyncMarkWriter implements Closeable {
 
     private final DiskFile file;
 
-    /** The periodic fsync, until its result has been taken; otherwise null. */
+    /** The periodic fsync, until its result has been checked; otherwise null. */
     private BackgroundFsync running;
 
     private long markedBytes;
@@ -69,7 +69,10 @@ final class FsyncMarkWriter implements Closeable {
         }
     }
 
-    /** Durably marks a log that nobody appends to. If that fails, it removes the mark, so that a server can start on a full disk. */
+    /**
+     * Durably sets the mark of a log that is not being written. On failure, removes the mark instead, so that a server can start on a full
+     * disk.
+     */
     static void set(Disk disk, Path log, long forcedBytes) throws IOException {
         try {
             new FsyncMarkWriter(disk, log, forcedBytes, FirstRecord.of(disk, log), () -> {}).close();
@@ -82,7 +85,7 @@ final class FsyncMarkWriter implements Closeable {
         }
     }
 
-    /** Returns the milliseconds until the next call is due, or {@link Long#MAX_VALUE}. */
+    /** Writes the mark, and starts an fsync if one is due. Returns the time in ms until the next call is due, or {@link Long#MAX_VALUE}. */
     long update(long forcedBytes, long nowMs) throws IOException {
         if (forcedBytes != markedBytes) {
             latestSyncAtMs = Math.min(latestSyncAtMs, nowMs + UNSYNCED_MS_MAX);

@@ -1,17 +1,17 @@
 package io.paddock.server.storage.log;
 
 /**
- * Decides when the log fsyncs: when the batch is full, or when no further transaction is worth a wait (decision 0029).
+ * Decides when the log is fsynced: when the batch is full, or when waiting for more transactions is not worthwhile (decision 0029).
  *
  * <p>Clients that wait for each response fall into two groups, and each group waits for the other's fsync before its
  * own. On a slow disk, a batch therefore waits for as many new transactions as the previous batch had, which merges the
- * groups. A single client never waits. If the clients do not return in time, the next batches skip the wait.
+ * groups. A single client never waits. If the clients' next writes do not arrive in time, the next batches skip the wait.
  *
  * <p>Deterministic: the caller passes the time, in monotonic nanoseconds. Owned by the log thread.
  */
 public final class GroupCommit {
 
-    /** A faster disk completes its fsync before the clients send their next writes. */
+    /** The fsync time from which a disk counts as slow. A faster disk completes its fsync before the clients send their next writes. */
     static final long SLOW_FSYNC_NANOS = 1_000_000;
 
     /** The transfer time of a disk that writes 250 MB/s. Merging two batches does not save this part of an fsync. */
@@ -19,7 +19,7 @@ public final class GroupCommit {
 
     static final long WAIT_NANOS_MAX = 10_000_000;
 
-    /** A wait of a third of an fsync pays off if half of the clients return. */
+    /** A wait of a third of an fsync pays off if half of the clients send their next write during it. */
     private static final int FSYNC_TO_WAIT_RATIO = 3;
 
     /** Each useless wait doubles the number of batches that skip the wait, up to this limit. */
@@ -28,10 +28,10 @@ public final class GroupCommit {
     /** A fast disk gains little from larger batches, and the event loops and the replica would idle during each. */
     private static final long FAST_DISK_BATCH_BYTES = 1 << 20;
 
-    /** Only an fsync shows the replica that a disk with a backlog makes progress. */
+    /** Limits the batch on a slow disk, because the replica sees the disk's progress only when an fsync completes. */
     private static final long SLOW_DISK_BATCH_BYTES = 32 << 20;
 
-    /** Until a fast fsync has shown a low latency, the size of a batch does not explain a slow one. */
+    /** True once an fsync was fast. Until then, a slow fsync is attributed to latency rather than to the size of its batch. */
     private boolean sawFastFsync;
 
     private long lastFsyncNanos;
@@ -72,7 +72,7 @@ public final class GroupCommit {
         return txns;
     }
 
-    /** Returns whether the batch must be fsynced although more transactions are queued. {@code txnsMax} 0 is no limit. */
+    /** Returns whether the batch must be fsynced although more transactions are queued. A {@code txnsMax} of 0 means no limit. */
     public boolean isFull(int txnsMax) {
         return (txnsMax > 0 && txns >= txnsMax)
                 || bytes >= (lastFsyncNanos < SLOW_FSYNC_NANOS ? FAST_DISK_BATCH_BYTES : SLOW_DISK_BATCH_BYTES);

@@ -15,17 +15,17 @@ import java.nio.file.Path;
  */
 public final class InspectedLog implements Closeable {
 
-    /** Longer records than servers write are believed only if they are whole. */
+    /** The longest record that servers write. A longer record is accepted only if it is complete. */
     private static final long RECORD_BYTES_MAX = 2_097_150;
 
     /** The defect of a record that is not truncated. */
     public enum Flaw {
         NONE,
-        /** The content has another checksum than the one in front of it. */
+        /** The payload does not match its checksum. */
         CHECKSUM,
-        /** The content is right, and the mark behind it is missing. */
+        /** The checksum matches, but the end mark is missing. */
         END_MARK,
-        /** Both: the record was never completed, or what stands here is none. */
+        /** Both the checksum and the end mark are wrong: the record was never completed, or these bytes are not a record. */
         BOTH
     }
 
@@ -46,12 +46,12 @@ public final class InspectedLog implements Closeable {
     private final TailCheck tailCheck;
     private Flaw flaw = Flaw.NONE;
 
-    /** Where the newest flaw is. */
+    /** The position of the latest flaw. */
     private LogFileEnd flawed;
 
     private long lastGoodZxid = -1;
 
-    /** Where a server stops reading, and the zxid before that. */
+    /** The position at which a server would stop reading. The next field is the last zxid before it. */
     private LogFileEnd firstEnd;
 
     private long zxidBeforeFirstEnd;
@@ -63,20 +63,20 @@ public final class InspectedLog implements Closeable {
         reader = new LogFileReader(file, new LogFile(path, 0), RECORD_BYTES_MAX);
     }
 
-    /** The first bytes of the file, as far as there are any: magic int32, version int32, dbid int64. */
+    /** Returns the header, or as much of it as the file has: magic int32, version int32, dbid int64. */
     public ByteBuffer header() throws IOException {
         ByteBuffer header = ByteBuffer.allocate(LogFormat.HEADER_BYTES);
         while (header.hasRemaining() && file.read(header.position(), header) > 0) {}
         return header.flip();
     }
 
-    /** Whether the file begins as a log does. */
+    /** Whether the file starts with a log header. */
     public boolean isLog() throws IOException {
         ByteBuffer header = header();
         return header.remaining() == LogFormat.HEADER_BYTES && header.getInt(0) == LogFormat.MAGIC;
     }
 
-    /** Goes to the next record, sound or not; false where there is none. */
+    /** Advances to the next record, whether valid or flawed. Returns false if there is none. */
     public boolean next() throws IOException {
         if (reader.next()) {
             flaw = Flaw.NONE;
@@ -111,32 +111,35 @@ public final class InspectedLog implements Closeable {
         return reader.zxid();
     }
 
-    /** A copy of the record's payload. */
+    /** Returns a copy of the record's payload. */
     public byte[] payload() {
         return reader.payload();
     }
 
     /**
-     * A copy of the whole record as it stands in the file: checksum int64, length int32, payload, end mark int8.
+     * Returns a copy of the whole record as stored in the file: checksum int64, length int32, payload, end mark int8.
      *
-     * @param sound whether a wrong checksum or end mark is replaced by the right one
+     * @param repair true to correct a wrong checksum or end mark in the copy
      */
-    public byte[] frame(boolean sound) {
+    public byte[] frame(boolean repair) {
         byte[] frame = reader.frame();
-        if (sound) {
+        if (repair) {
             ByteBuffer.wrap(frame).putLong(0, LogCopy.checksum(reader.payload()));
             frame[frame.length - 1] = LogFormat.END_MARK;
         }
         return frame;
     }
 
-    /** After reading: returns the torn tail that a server would cut off, or else what is wrong where reading ended, or null. */
+    /**
+     * Returns the torn tail that a server would truncate, or else the defect at which reading ended. Returns null if the file is intact.
+     * Call after the last record.
+     */
     public Finding finding() throws IOException {
         Finding first = findingAt(firstEnd, zxidBeforeFirstEnd);
         return first == null || first.torn() || firstEnd.equals(flawed) ? first : findingAt(flawed, lastGoodZxid);
     }
 
-    /** After reading: whether a server would reject the file. */
+    /** True if a server would reject the file. Call after the last record. */
     public boolean isCorrupt() throws IOException {
         Finding first = findingAt(firstEnd, zxidBeforeFirstEnd);
         return first != null && !first.torn();

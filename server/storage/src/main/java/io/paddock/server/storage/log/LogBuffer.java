@@ -42,7 +42,8 @@ final class LogBuffer {
         }
         int record = bytes.position();
         bytes.putLong(0).putInt(length).put(payload, 0, length).put(LogFormat.END_MARK);
-        // The checksum comes second, because the copy is faster at fetching what another core has written.
+        // Compute the checksum after the copy, because the copy is faster at loading data that another core has
+        // written.
         adler.reset();
         adler.update(payload, 0, length);
         bytes.putLong(record, adler.getValue());

@@ -25,7 +25,7 @@ public final class LogCopy implements Closeable {
     private final OutputStream out;
     private boolean finished;
 
-    /** @param header of the other file, or null for that of a new one */
+    /** @param header the header of the source file, or null for a new header */
     public LogCopy(Disk disk, Path target, ByteBuffer header) throws IOException {
         this.disk = disk;
         this.target = target;
@@ -38,12 +38,12 @@ public final class LogCopy implements Closeable {
         out.write(bytes);
     }
 
-    /** A record with its checksum, length and end mark, as {@link InspectedLog#frame} gives it. */
+    /** Appends a record that includes its checksum, length and end mark, as returned by {@link InspectedLog#frame}. */
     public void add(byte[] frame) throws IOException {
         out.write(frame);
     }
 
-    /** A record without them. */
+    /** Appends a payload, and adds its checksum, length and end mark. */
     public void append(byte[] payload) throws IOException {
         ByteBuffer prefix = ByteBuffer.allocate(LogFormat.PREFIX_BYTES);
         out.write(prefix.putLong(checksum(payload)).putInt(payload.length).array());
@@ -51,7 +51,7 @@ public final class LogCopy implements Closeable {
         out.write(LogFormat.END_MARK);
     }
 
-    /** As it stands in front of a record. */
+    /** Returns the checksum that precedes this payload in a log. */
     public static long checksum(byte[] payload) {
         Adler32 checksum = new Adler32();
         checksum.update(payload);
@@ -65,7 +65,7 @@ public final class LogCopy implements Closeable {
         disk.forceDirectory(target.toAbsolutePath().getParent());
     }
 
-    /** Removes what was not {@linkplain #finish finished}. */
+    /** Deletes the temporary file unless {@link #finish} has renamed it. */
     @Override
     public void close() throws IOException {
         if (!finished) {

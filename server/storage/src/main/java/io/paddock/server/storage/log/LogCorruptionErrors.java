@@ -10,9 +10,9 @@ public final class LogCorruptionErrors {
     private LogCorruptionErrors() {}
 
     /**
-     * A place in a log that cannot be read.
+     * Returns the error for an unreadable position in a log.
      *
-     * @param after what was found behind it, or null
+     * @param after a description of what follows that position, or null
      */
     static DamagedData inLog(LogFile log, LogFileEnd end, long lastGoodZxid, String after) {
         String finding = "Transaction log " + log.path() + " is corrupt at byte " + end.offset() + ": " + end.detail()
@@ -23,7 +23,7 @@ public final class LogCorruptionErrors {
         return DamagedData.lost(finding, DamagedData.advice(log.path().getParent()));
     }
 
-    /** A transaction that is whole but cannot be what it says. */
+    /** Returns the error for a transaction with a correct checksum and invalid content. */
     public static DamagedData inTransaction(Path log, long offset, long zxid, String detail) {
         String finding = "Transaction log " + log + " is corrupt at byte " + offset
                 + ": the checksum of transaction "

@@ -5,7 +5,7 @@ import io.paddock.server.storage.DiskFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Finds where the records of a log file end. Nobody may be writing the file. */
+/** Finds where the records of a log file end. The file must not be written concurrently. */
 public final class LogExtent {
 
     private LogExtent() {}
@@ -15,7 +15,7 @@ public final class LogExtent {
         return endOffset(disk, log, zxid) >= 0;
     }
 
-    /** Frees the zeros that were preallocated after the last record. Leaves a file alone that is not intact. */
+    /** Removes the preallocated zeros after the last record. Does nothing if the file is not intact. */
     public static void trim(Disk disk, LogFile log) throws IOException {
         long end = endOffset(disk, log, Long.MAX_VALUE);
         if (end >= 0) {
@@ -26,7 +26,10 @@ public final class LogExtent {
         }
     }
 
-    /** Removes the records from that offset on. The mark goes back first, because an interrupted truncation can leave a hole there. */
+    /**
+     * Removes the records from that offset on. Lowers the {@link FsyncMark} first, because an interrupted truncation can leave a hole at the
+     * offset.
+     */
     public static void truncate(Disk disk, Path log, long offset) throws IOException {
         if (FsyncMark.read(disk, log).bytes() > offset) {
             FsyncMarkWriter.set(disk, log, offset);

@@ -25,12 +25,12 @@ public final class LogIndex {
         this(STEP_BYTES);
     }
 
-    /** {@code stepBytes} is the least distance between two entries. */
+    /** {@code stepBytes} is the minimum distance between two entries. */
     public LogIndex(long stepBytes) {
         this.stepBytes = stepBytes;
     }
 
-    /** Offers the position of a record that is newer than all earlier ones. */
+    /** Reports the position of a record that is newer than all earlier ones. The index keeps it if the previous entry is far enough away. */
     public synchronized void add(Path file, long offset, long zxid) {
         if (offset - offsetUpTo(file, zxid) >= stepBytes) {
             entries.put(zxid, new Entry(file, offset));
@@ -46,7 +46,7 @@ public final class LogIndex {
         return floor != null && floor.getValue().file.equals(file) ? floor.getValue().offset : 0;
     }
 
-    /** Call when the log has lost its records after that zxid. */
+    /** Call when the log has been truncated after that zxid. */
     public synchronized void removeAfter(long zxid) {
         entries.tailMap(zxid, false).clear();
     }

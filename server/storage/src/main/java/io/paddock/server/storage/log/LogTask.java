@@ -6,6 +6,6 @@ import java.io.IOException;
 @FunctionalInterface
 public interface LogTask {
 
-    /** Takes a fully fsynced log. Returns it, or its replacement if the task has closed it. */
+    /** Receives a fully fsynced log. Returns that log, or its replacement if the task has closed it. */
     TxnLog run(TxnLog log) throws IOException;
 }

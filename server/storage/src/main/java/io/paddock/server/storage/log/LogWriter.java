@@ -21,7 +21,7 @@ final class LogWriter {
     /** A larger batch is written in several parts before its fsync. */
     static final int BUFFER_BYTES_MAX = 4 << 20;
 
-    /** Preallocation doubles the bytes written. From this batch size on, that costs more than extending the file. */
+    /** Preallocation doubles the bytes written. For batches of this size or more, that costs more than extending the file. */
     static final int LARGE_BATCH_BYTES = 96 << 10;
 
     private final Disk disk;
@@ -37,7 +37,7 @@ final class LogWriter {
     private long writtenBytes;
     private long fileBytes;
 
-    /** A moving average, so that a single large batch changes nothing. */
+    /** A moving average, so that a single large batch does not turn off preallocation. */
     private long averageBatchBytes;
 
     /** How long the direct writes of the current batch have waited for the disk. */

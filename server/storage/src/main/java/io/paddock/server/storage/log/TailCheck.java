@@ -7,12 +7,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Decides whether a crash explains the unreadable bytes in a log file (storage, section 4.6; hazard H42). Recovery and the tools all use it.
- * Create it before reading the file: a running server may move the {@link FsyncMark} past bytes that were read too early. Immutable.
+ * Decides whether a crash explains the unreadable bytes in a log file (storage, section 4.6; hazard H42). Used by recovery and by the tools.
+ * Create it before reading the file, because a running server may advance the {@link FsyncMark} past bytes that were incomplete when they
+ * were read. Immutable.
  */
 public final class TailCheck {
 
-    /** Stands for the zxid of the next log if there is none. */
+    /** The value of {@code nextLogZxid} if there is no next log. */
     public static final long NEWEST = -1;
 
     /** The smallest unit that a disk stores or loses. */
@@ -34,7 +35,7 @@ public final class TailCheck {
         this.nextLogZxid = nextLogZxid;
     }
 
-    /** Looks for the next log in the file's directory. */
+    /** Creates a check, and searches the file's directory for the next log. */
     public static TailCheck of(Disk disk, Path log) {
         long zxid = FsyncMark.zxidOf(log);
         try {
@@ -49,12 +50,15 @@ public final class TailCheck {
         return new TailCheck(disk, log, NEWEST);
     }
 
-    /** After the reader's last record: returns the offset of corrupt bytes, or -1. A server may be appending to the file. */
+    /**
+     * Returns the offset of corrupt bytes, or -1 if there are none. Call after the reader's last record. A server may be appending to the
+     * file.
+     */
     public long corruptOffset(LogFileReader reader, long lastZxid) throws IOException {
         if (!isCorrupt(reader, lastZxid)) {
             return -1;
         }
-        // A record that the server was just writing looks corrupt, but only once.
+        // A record that the server was still writing looks corrupt on the first read only.
         LogFileReader again = reader.rereadEnd();
         return !again.next() && isCorrupt(again, lastZxid) ? reader.end().offset() : -1;
     }
@@ -67,7 +71,7 @@ public final class TailCheck {
         return mark.bytes();
     }
 
-    /** Judges an end that is not complete. {@code lastZxid} is the end of the history before it. */
+    /** Classifies an incomplete end of the file. {@code lastZxid} is the last zxid before that end. */
     Verdict judge(LogFileReader reader, LogFileEnd end, long lastZxid) throws IOException {
         boolean durable = end.offset() < mark.bytes();
         if (end.hollow()) {
@@ -79,22 +83,22 @@ public final class TailCheck {
             return isSmallerThanSector(reader, end, next) ? Verdict.CORRUPT : Verdict.UNSYNCED;
         }
         if (durable) {
-            // A copy from a running server can be older than its mark. Such a file just stops.
+            // A log that was copied from a running server can be older than its mark. Such a file simply ends early.
             boolean stops = next == null && end.kind() == Kind.TORN && reader.zerosFrom(mark.bytes() - 1);
             return stops ? Verdict.TORN : Verdict.CORRUPT;
         }
         boolean lastIsUnwritten = end.kind() == Kind.CHECKSUM && end.zerosBehind() && nextLogZxid == NEWEST;
         if (next == null && (end.kind() == Kind.TORN || lastIsUnwritten)) {
-            // No gap shows that the last transaction of an epoch is missing.
+            // If the last transaction of an epoch is missing, no gap in the zxids reveals it.
             boolean endsEpoch = nextLogZxid != NEWEST && Zxid.epoch(nextLogZxid) > Zxid.epoch(lastZxid);
             return endsEpoch && reader.hasIntactLastPayload(end.offset()) ? Verdict.CORRUPT : Verdict.TORN;
         }
-        // ZooKeeper leaves a torn batch in place and continues in a new file. It does not move the mark.
+        // ZooKeeper leaves a torn batch in place and continues in a new file. It does not update the mark.
         boolean wasNewest = nextLogZxid == NEWEST || nextLogZxid == reader.firstUnreadZxid() || mark.perBatch();
         return wasNewest && lacksSector(reader, end, next) ? Verdict.UNSYNCED : Verdict.CORRUPT;
     }
 
-    /** Whether the flaw is within one record, which neither a sector of garbage nor a sector that ends in zeros explains. */
+    /** True if the defect is confined to one record, and neither a sector of garbage nor a sector that ends in zeros explains it. */
     private static boolean isSmallerThanSector(LogFileReader reader, LogFileEnd end, LogFileReader.Found next)
             throws IOException {
         if (next == null || end.kind() != Kind.CHECKSUM || next.offset() != reader.claimedEnd(end.offset())) {
@@ -117,8 +121,8 @@ public final class TailCheck {
         if (end.kind() != Kind.TORN && end.kind() != Kind.CHECKSUM) {
             return false;
         }
-        // A value can contain zeros. Where valid records may be durable, the zeros must explain a wrong length or end
-        // mark.
+        // A value can contain zeros. If later valid records may be durable, the zeros count only if they explain a
+        // wrong length or end mark.
         boolean anySector = next == null || mark.perBatch();
         long claimedEnd = reader.claimedEnd(end.offset());
         long limit = Math.min(claimedEnd, next == null ? Long.MAX_VALUE : next.offset());

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Saves the bytes that recovery cuts off a log, in {@code paddock.cut-NUMBER-LOG-at-OFFSET}. No server reads these files. */
+/** Saves the bytes that recovery truncates from a log, in {@code paddock.cut-NUMBER-LOG-at-OFFSET}. No server reads these files. */
 final class TruncatedTailBackup {
 
     static final String PREFIX = "paddock.cut-";
@@ -25,7 +25,7 @@ final class TruncatedTailBackup {
 
     private TruncatedTailBackup() {}
 
-    /** Returns a sentence about the result. A copy that cannot be written is no error. */
+    /** Saves the bytes from the offset on, and returns a message that describes the result. A failure to write the copy is not an error. */
     static String save(Disk disk, Path log, long offset) throws IOException {
         Path directory = log.getParent();
         Path copy = null;
@@ -52,7 +52,7 @@ final class TruncatedTailBackup {
         }
     }
 
-    /** Removes the oldest copies to make way for a new one, and returns its number. */
+    /** Deletes the oldest copies to stay within {@link #FILES_MAX}, and returns the number for the new copy. */
     private static long rotate(Disk disk, Path directory) throws IOException {
         TreeMap<Long, String> copies = new TreeMap<>();
         for (String name : disk.list(directory)) {

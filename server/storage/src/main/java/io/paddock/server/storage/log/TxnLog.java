@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Appends to the transaction log. When {@link #force} returns, every appended record is durable. The server must not
  * acknowledge a transaction after {@link #forcedZxid}.
  *
- * <p>Why recovery finds every fsynced record ({@link TxnLogReader} has the reader's half):
+ * <p>Recovery finds every fsynced record for these reasons ({@link TxnLogReader} documents the reader's part):
  *
  * <ol>
  *   <li>A file's header and its directory entry are fsynced with its first batch, before that batch is reported.
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  *   <li>The {@link FsyncMark} names a file before the file is created, and never covers bytes that are not fsynced.
  * </ol>
  *
- * <p>So the first batch of a file waits for two fsyncs in a row: the mark, and then the batch. The others run beside these two. The mark cannot wait
- * for the second, because without it a torn first batch looks like corruption.
+ * <p>So the first batch of a file waits for two fsyncs in a row: the mark, and then the batch. All other fsyncs run in parallel with these
+ * two. The mark must be durable first, because without it a torn first batch looks like corruption.
  *
  * <p>Owned by the log thread.
  */
@@ -43,7 +43,7 @@ public final class TxnLog implements Closeable {
 
     private Path path;
 
-    /** Null without an open file, and without {@code forceSync}. */
+    /** Null if no file is open, or if {@code forceSync} is off. */
     private FsyncMarkWriter mark;
 
     /** The fsync of the current file's directory entry; null after the file's first batch. */
@@ -70,7 +70,7 @@ public final class TxnLog implements Closeable {
         this(disk, directory, lastZxid, options, listener, System::nanoTime);
     }
 
-    /** The same with another clock for the duration of fsyncs, which decides on direct I/O. */
+    /** Like the other constructor, but times fsyncs with this clock. Their duration decides whether direct I/O is used. */
     public TxnLog(
             Disk disk,
             Path directory,
@@ -92,7 +92,7 @@ public final class TxnLog implements Closeable {
         append(zxid, payload, payload.length);
     }
 
-    /** The same for a transaction in the first {@code length} bytes of the array. */
+    /** Like {@link #append(long, byte[])}, for a transaction in the first {@code length} bytes of the array. */
     public void append(long zxid, byte[] payload, int length) {
         throwIfFailed();
         if (zxid < lastZxid) {
@@ -157,7 +157,7 @@ public final class TxnLog implements Closeable {
         }
     }
 
-    /** Removes the mark that recovery has kept as the record of a loss, unless a new file has replaced that mark. */
+    /** Removes the mark that recovery has kept as evidence of lost transactions, unless a new log file has already replaced that mark. */
     public void removeRecoveredMark() throws IOException {
         if (path == null) {
             FsyncMark.remove(disk, directory);
@@ -187,7 +187,7 @@ public final class TxnLog implements Closeable {
         bytesOffset = -writer.fileBytes();
     }
 
-    /** As {@link #roll}, but also closes the file now, so that a purge can remove it. */
+    /** Like {@link #roll}, but also closes the file now, so that a purge can remove it. */
     public void endFile() {
         roll();
         syncMark();
