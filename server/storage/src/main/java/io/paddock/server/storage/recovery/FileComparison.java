@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** Compares the bytes that it gets with a file, and writes nothing. Used by one thread. */
+/** An output stream that compares its input with a file, and writes nothing. Used by one thread. */
 final class FileComparison extends OutputStream {
 
     private final DiskFile file;

@@ -1,19 +1,19 @@
 package io.paddock.server.storage.recovery;
 
 /**
- * Counts how often the history on disk is cut or replaced, so that no snapshot is written of a tree from before. Such a change
- * begins when the replica asks for it and is over when the replica has the tree that goes with it; in between the files may
- * already be behind the tree, and nothing that is captured may be written (hazard H6).
+ * Counts the truncations and replacements of the history on disk, so that the server never writes a snapshot of a tree from before such a
+ * change. A change begins when the replica requests it, and ends when the replica has the matching tree. In between, the tree may contain
+ * transactions that the files have already lost, so no captured tree may be written (hazard H6).
  *
- * <p>Written by the replica thread, read by any.
+ * <p>Written by the replica thread, and read by any thread.
  */
 public final class HistoryChanges {
 
-    /** No history to write a snapshot of. */
+    /** Returned by {@link #current} while a change is in progress and no snapshot may be written. */
     public static final long CHANGING = -1;
 
     private volatile long begun;
-    private volatile long over;
+    private volatile long ended;
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
     public void begin() {
@@ -22,23 +22,23 @@ public final class HistoryChanges {
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
     public void end() {
-        over++;
+        ended++;
     }
 
-    /** Whether the replica has asked for a change, and has not got its tree yet. */
+    /** True if the replica has requested a change and has not received the matching tree yet. */
     public boolean isUnderWay() {
         return current() == CHANGING;
     }
 
-    /** Which history this is; {@link #CHANGING} while it is being changed. To be asked before the tree is captured. */
+    /** Returns the number of the current history, or {@link #CHANGING} during a change. Call before capturing the tree. */
     public long current() {
-        long changes = over;
+        long changes = ended;
         return begun == changes ? changes : CHANGING;
     }
 
     /**
-     * Whether that history is still there, and no change of it was asked for. While the lock of the files is held the answer
-     * stays right: a change that is asked for afterwards comes to the files afterwards, and removes what is too new.
+     * True if no change has been requested since {@link #current} returned {@code history}. The caller can rely on the result while it holds
+     * the lock on the files. A change that is requested later must wait for that lock, and then removes any snapshot that is too new.
      */
     public boolean isStill(long history) {
         return begun == history;

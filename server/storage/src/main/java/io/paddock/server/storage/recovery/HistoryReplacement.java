@@ -35,10 +35,13 @@ import java.util.function.Predicate;
  */
 public final class HistoryReplacement {
 
-    /** Far more elections than the members of one ensemble are apart. A restore skips at least half as many. */
+    /**
+     * Restored epochs are multiples of this number, which far exceeds the epoch difference between the servers of one ensemble. A restore
+     * skips at least half this many epochs.
+     */
     private static final long EPOCHS = 256;
 
-    /** Begins the names of folders with files that were replaced. Nobody empties them. */
+    /** The name prefix of the folders with replaced files. Paddock never deletes these folders. */
     private static final String FOLDER = "before-restore-";
 
     private final Disk disk;
@@ -50,17 +53,17 @@ public final class HistoryReplacement {
     }
 
     /**
-     * The epochs in which a tree may start here.
+     * The epochs in which a restored tree may start on this server.
      *
-     * @param usual the epoch that all servers choose if their histories are alike
-     * @param replacesUnusedRestore the directory holds another tree from a restore, with which no server has started
+     * @param usual the epoch that all servers choose if their histories are similar
+     * @param replacesUnusedRestore whether the directory holds a different restored tree with which no server has started
      */
     public record Epochs(long lowest, long usual, boolean replacesUnusedRestore) {}
 
     /**
-     * Reads the directories, and changes nothing.
+     * Returns the possible epochs for restoring this tree. Only reads the directories.
      *
-     * @param epochInBackups the newest epoch that the backups show, which a new machine's directory does not
+     * @param epochInBackups the newest epoch in the backups, which the directory of a new machine does not show
      */
     public Epochs epochsFor(Tree tree, long epochInBackups, long knownUntilMs) throws IOException {
         long used = Math.max(Math.max(Zxid.epoch(tree.lastZxid()), epochInBackups), newestEpochOf("log"));
@@ -69,8 +72,8 @@ public final class HistoryReplacement {
         List<SnapshotFile> snapshots = SnapshotFile.list(disk, directories.snapshots());
         boolean unused =
                 newest > used && !snapshots.isEmpty() && snapshots.get(0).zxid() == Zxid.of(newest, 0);
-        // Only the same tree may keep the zxid. Another server may have continued from it, and would send this one a
-        // DIFF.
+        // Only an identical tree may reuse the zxid. Another server may have continued from that zxid, and would send
+        // this server a DIFF.
         if (unused && holds(snapshots.get(0), tree, knownUntilMs)) {
             return new Epochs(newest, newest, false);
         }
@@ -78,8 +81,8 @@ public final class HistoryReplacement {
     }
 
     /**
-     * Ends all sessions, and returns how many ephemeral znodes went with them. A client that resumed its session could believe in a lock that it took
-     * later, or that has passed to another client.
+     * Closes all sessions, and returns the number of deleted ephemeral znodes. A client that resumed its session could believe that it holds
+     * a lock that it acquired after the restored state, or that has passed to another client.
      */
     public static int endSessions(Tree tree) {
         return tree.endSessions(id -> true);
@@ -100,17 +103,18 @@ public final class HistoryReplacement {
     }
 
     /**
-     * Replaces everything by this tree, whose last zxid becomes that of the new beginning.
+     * Replaces all data with this tree, and sets the tree's last zxid to the start of the epoch.
      *
-     * @param epoch at least the lowest of {@link #epochsFor}
-     * @param knownUntilMs the time of the newest known transaction, the same on all servers. The first leader skips more epochs the older it is
-     * @return the folders that hold the former files
+     * @param epoch at least the lowest epoch from {@link #epochsFor}
+     * @param knownUntilMs the time of the newest known transaction, which must be the same on all servers. The older it is, the more epochs
+     *     the first leader skips.
+     * @return the folders that hold the previous files
      */
     public List<Path> replaceBy(Tree tree, long epoch, long knownUntilMs) throws IOException {
         return replaceBy(tree, epoch, knownUntilMs, HistoryReplacement::belongsToHistory);
     }
 
-    /** The same, but moves only the files with these names aside. */
+    /** Like the public overload, but moves aside only the files whose names match. */
     List<Path> replaceBy(Tree tree, long epoch, long knownUntilMs, Predicate<String> names) throws IOException {
         tree.lastZxid(Zxid.of(epoch, 0));
         RecoveryMark.markRestored(tree, knownUntilMs);
@@ -121,7 +125,7 @@ public final class HistoryReplacement {
         return setAside(snapshot, names);
     }
 
-    /** Moves the files with these names, except that file, into new folders. */
+    /** Moves the files whose names match into new folders, except {@code kept}. Returns the folders. */
     List<Path> setAside(Path kept, Predicate<String> names) throws IOException {
         List<Path> folders = new ArrayList<>();
         for (Path directory : new LinkedHashSet<>(List.of(directories.snapshots(), directories.logs()))) {
@@ -135,7 +139,9 @@ public final class HistoryReplacement {
         return folders;
     }
 
-    /** Copies that people keep beside the files go, too: servers of Apache's read some of them. */
+    /**
+     * True if the file is part of the history. That includes operators' copies in the same directory, because ZooKeeper reads some of them.
+     */
     public static boolean belongsToHistory(String name) {
         FileName parsed = FileName.of(name);
         return parsed.kind().equals("log")

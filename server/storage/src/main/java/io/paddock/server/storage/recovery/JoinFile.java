@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keeps the {@link JoinedRecovery} beside the snapshots, until the server has its data. ZooKeeper and earlier releases ignore the file. */
+/**
+ * Stores the {@link JoinedRecovery} in the snapshot directory until the server has the recovered data. ZooKeeper and earlier releases ignore
+ * the file.
+ */
 public final class JoinFile {
 
     public static final String NAME = "paddock.joined";
@@ -28,7 +31,10 @@ public final class JoinFile {
         return disk.exists(path);
     }
 
-    /** The join is void if the server has had a leader since, as it may under ZooKeeper or an earlier release. */
+    /**
+     * Returns the recorded join. The join no longer applies if the server has had a leader since, which can happen under ZooKeeper or an
+     * earlier release.
+     */
     public JoinedRecovery read(long currentEpoch) throws IOException {
         if (!exists()) {
             return JoinedRecovery.NONE;

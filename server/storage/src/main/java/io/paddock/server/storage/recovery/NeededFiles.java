@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Tracks the files that the next start needs: the newest snapshot, and the logs with later transactions (storage, section 8). It requests a
  * snapshot from the {@link SnapshotSchedule} when a purge script is about to delete one of those files, or when one has vanished.
  *
- * <p>The server's own changes arrive as events, and not from a listing. A listing cannot tell a deleted log from the end of an epoch.
+ * <p>The server's own changes are reported as events, because a directory listing cannot distinguish a deleted log from the end of an epoch.
  *
- * <p>The log thread owns the logs, and the snapshot thread reports its snapshots. All other state is guarded by this.
+ * <p>The log thread owns the logs, and the snapshot thread reports its snapshots. All other state is guarded by {@code this}.
  */
 public final class NeededFiles {
 
@@ -31,7 +31,7 @@ public final class NeededFiles {
 
     private static final long CHECK_INTERVAL_MS = 1_000;
 
-    /** The end of the log that is being written. */
+    /** The {@code lastZxid} of the log that is being written. */
     private static final long OPEN = Long.MAX_VALUE;
 
     /** @param lastZxid at least the file's last transaction, and less than the next file's first */
@@ -47,7 +47,9 @@ public final class NeededFiles {
     /** Oldest first. */
     private final List<Log> logs = new ArrayList<>();
 
-    /** A file stays here until it is no longer needed, because a copy that somebody puts back may be outdated. */
+    /**
+     * The vanished files. A file stays in this set until it is no longer needed, because a copy that an operator puts back may be outdated.
+     */
     private final Set<Path> missing = new LinkedHashSet<>();
 
     /** How far the open log had been written when it vanished. */
@@ -63,7 +65,10 @@ public final class NeededFiles {
         this.schedule = schedule;
     }
 
-    /** A {@link #check} runs the action if no further log can be created. Call before the log thread starts. */
+    /**
+     * Sets the action that {@link #check} runs if the log directory has vanished, so that no new log can be created. Call before the log
+     * thread starts.
+     */
     public void whenLogDirectoryVanishes(Runnable action) {
         onLogDirectoryVanished = action;
     }
@@ -80,7 +85,7 @@ public final class NeededFiles {
         for (int i = 0; i < files.size(); i++) {
             LogFile file = files.get(i);
             long end = i + 1 < files.size() ? files.get(i + 1).zxid() - 1 : lastZxid;
-            // If the next file begins an epoch, its name does not tell where this file ends.
+            // If the next file begins an epoch, its name does not show where this file ends.
             boolean mayEndEarlier = file.zxid() <= snapshotZxid && Zxid.counter(end) == 0;
             if (end > snapshotZxid && !(mayEndEarlier && LogExtent.endsBy(disk, file, snapshotZxid))) {
                 needed.add(new Log(file, end));
@@ -103,7 +108,7 @@ public final class NeededFiles {
         update();
     }
 
-    /** The log has been truncated after that zxid, and any later snapshots have been removed. */
+    /** Call when the log has been truncated after that zxid, and any later snapshots have been removed. */
     public synchronized void onTruncated(long zxid) throws IOException {
         if (snapshotZxid() > zxid) {
             reload(zxid);
@@ -114,7 +119,7 @@ public final class NeededFiles {
         }
     }
 
-    /** A snapshot at that zxid, from a leader or an operator, has replaced the history. */
+    /** Call when a snapshot at that zxid, from a leader or an operator, has replaced the history. */
     public synchronized void onReplaced(long zxid) throws IOException {
         reload(zxid);
     }
@@ -148,7 +153,7 @@ public final class NeededFiles {
         }
     }
 
-    /** The new snapshot has the name of a vanished one if there was no write in between. */
+    /** Sets the newest snapshot. It has the same name as a vanished snapshot if there was no write in between. */
     private void setSnapshot(SnapshotFile newest) {
         snapshot = newest;
         missing.remove(newest.path());
@@ -177,7 +182,7 @@ public final class NeededFiles {
         boolean openLogVanished = recordVanished(log.lastZxid());
         boolean directoryVanished = firstMissing != null && !exists(directories.logs());
         if (openLogVanished) {
-            log.endFile(); // No start would find what is appended to a deleted file.
+            log.endFile(); // Records that are appended to a deleted file would be lost at the next start.
         }
         if (directoryVanished) {
             onLogDirectoryVanished.run();
@@ -202,12 +207,14 @@ public final class NeededFiles {
         return logs.stream().anyMatch(log -> log.lastZxid == OPEN && missing.contains(log.file.path()));
     }
 
-    /** Whether a {@link #check} may be worthwhile. Any thread; a change that the log thread is making can look like a loss. */
+    /**
+     * Whether a {@link #check} may be worthwhile. Any thread may call this, but a concurrent change by the log thread can look like a loss.
+     */
     public synchronized boolean mayBeIncomplete() {
         return !missing.isEmpty() || !vanished().isEmpty();
     }
 
-    /** Returns the name of a needed file that has vanished, or null. Any thread; does not wait for the disk. */
+    /** Returns the name of a needed file that has vanished, or null. Any thread may call this, and it does not wait for the disk. */
     public String firstMissing() {
         return firstMissing;
     }
@@ -221,7 +228,8 @@ public final class NeededFiles {
     private boolean exists(Path file) {
         try {
             if (!disk.exists(file)) {
-                disk.size(file); // The first call also returns false after an error. This one tells the two apart.
+                // exists() also returns false after an I/O error. size() distinguishes that from a missing file.
+                disk.size(file);
             }
             return true;
         } catch (NoSuchFileException vanished) {
@@ -268,7 +276,8 @@ public final class NeededFiles {
         if (zxid >= 0) {
             return zxid;
         }
-        // Not the end of a later log: while logs fill quickly, the tree might never reach that moving target.
+        // Use the end of the second log. With a later log, the target could move faster than the tree catches up while
+        // logs fill quickly.
         return logs.size() >= SnapshotSchedule.LOGS_KEPT ? logs.get(1).lastZxid : SnapshotSchedule.NO_SNAPSHOT;
     }
 }

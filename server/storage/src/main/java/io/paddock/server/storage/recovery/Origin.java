@@ -19,48 +19,48 @@ import java.util.regex.Pattern;
  * that Paddock started last, and is written before that log is created. That log is the newest, even after an older
  * state was restored. So a newer log proves that another product has used the directory since.
  *
- * @param ours false once another product has written here, for as long as the directory holds data
+ * @param ours false once another product has written to the directory, for as long as the directory holds data
  * @param lastLog the zxid in the name of the log that Paddock started last; 0 if there is none
  */
 record Origin(boolean ours, long lastLog) {
 
     private static final Origin SHARED = new Origin(false, 0);
-    private static final Pattern OURS = Pattern.compile("newest log of this server: log\\.([0-9a-f]{16})");
-    private static final String OTHERS = "holds data of another server";
+    private static final Pattern PADDOCK_LINE = Pattern.compile("newest log of this server: log\\.([0-9a-f]{16})");
+    private static final String SHARED_LINE = "holds data of another server";
 
-    /** The servers before this record was kept never had more zeros than this behind their records. */
+    /** Paddock releases that did not write this record never left more zeros than this after a log's records. */
     private static final int ZEROS_MAX = 1_280 << 10;
 
-    /** A line that always has the same length, or is shorter. */
+    /** Returns the line for the lock file. Its length is fixed, except that the line for a shared directory is shorter. */
     String text() {
-        return ours ? String.format("newest log of this server: log.%016x", lastLog) : OTHERS;
+        return ours ? String.format("newest log of this server: log.%016x", lastLog) : SHARED_LINE;
     }
 
-    /** @param lockText what the lock file says; null if there was none, so that none of our servers was here */
+    /** @param lockText the content of the lock file; null if there was none, which means that Paddock has never used the directory */
     static Origin of(String lockText, Disk disk, Path directory) throws IOException {
         List<LogFile> logs = LogFile.list(disk, directory);
         long newestLog = logs.isEmpty() ? 0 : logs.get(logs.size() - 1).zxid();
         if (logs.isEmpty() && SnapshotFile.list(disk, directory).isEmpty()) {
             return new Origin(true, 0);
         }
-        if (lockText == null || lockText.contains(OTHERS)) {
+        if (lockText == null || lockText.contains(SHARED_LINE)) {
             return SHARED;
         }
-        Matcher known = OURS.matcher(lockText);
+        Matcher known = PADDOCK_LINE.matcher(lockText);
         if (known.find()) {
-            long newestOfOurs = Long.parseLong(known.group(1), 16);
-            return newestLog <= newestOfOurs ? new Origin(true, newestOfOurs) : SHARED;
+            long newestPaddockLog = Long.parseLong(known.group(1), 16);
+            return newestLog <= newestPaddockLog ? new Origin(true, newestPaddockLog) : SHARED;
         }
         for (LogFile log : logs) {
-            if (isPreallocatedByOthers(disk, log)) {
+            if (isPreallocatedByZooKeeper(disk, log)) {
                 return SHARED;
             }
         }
         return new Origin(true, newestLog);
     }
 
-    /** Others make a log 64 MB long at once. */
-    private static boolean isPreallocatedByOthers(Disk disk, LogFile log) throws IOException {
+    /** True if the log ends in more zeros than Paddock preallocates. ZooKeeper preallocates 64 MB at once. */
+    private static boolean isPreallocatedByZooKeeper(Disk disk, LogFile log) throws IOException {
         try (DiskFile file = disk.read(log.path())) {
             long from = file.size() - ZEROS_MAX - 1;
             if (from < 0) {

@@ -3,9 +3,10 @@ package io.paddock.server.storage.recovery;
 import java.time.Duration;
 
 /**
- * What autopurge keeps by default, beyond {@code autopurge.snapRetainCount} snapshots: the history of one day, while it fits into a budget.
+ * The default retention of autopurge. In addition to {@code autopurge.snapRetainCount} snapshots, it keeps one day of history, as far as
+ * that fits into a budget.
  *
- * @param budgetBytes the most that snapshots and logs should take together
+ * @param budgetBytes the limit for the total size of snapshots and logs
  */
 public record PurgeRule(long budgetBytes, long snapshotBytesMax, long logBytesMax) {
 
@@ -17,19 +18,19 @@ public record PurgeRule(long budgetBytes, long snapshotBytesMax, long logBytesMa
         this(budgetBytes, budgetBytes, budgetBytes);
     }
 
-    /** For snapshots and logs on separate file systems. Takes their sizes. */
+    /** Returns the rule for snapshots and logs on separate file systems of these sizes. */
     public static PurgeRule forVolumes(long snapshotVolumeBytes, long logVolumeBytes) {
         long snapshots = forVolume(snapshotVolumeBytes).budgetBytes;
         long logs = forVolume(logVolumeBytes).budgetBytes;
         return new PurgeRule(Math.min(BUDGET_BYTES_MAX, snapshots + logs), snapshots, logs);
     }
 
-    /** Takes the size of the file system that holds both, or 0 if that is unknown. */
+    /** Returns the rule for snapshots and logs on one file system. {@code totalBytes} is its size, or 0 if that is unknown. */
     public static PurgeRule forVolume(long totalBytes) {
         return new PurgeRule(totalBytes == 0 ? BUDGET_BYTES_MAX : Math.min(BUDGET_BYTES_MAX, totalBytes / 2));
     }
 
-    /** The longest log file. The three snapshots that always stay need four such files. */
+    /** Returns the size limit of a log file. The three snapshots that are always retained need four such files. */
     public long logFileBytes() {
         return logBytesMax / 8;
     }
@@ -39,7 +40,7 @@ public record PurgeRule(long budgetBytes, long snapshotBytesMax, long logBytesMa
         return fullness(snapshotBytes, logBytes) > 0.875;
     }
 
-    /** A purge goes down to 3/4, so that small snapshots do not cause one each. */
+    /** A purge reduces the files to 3/4 of the limits, so that not every small snapshot triggers another purge. */
     boolean meetsTarget(long snapshotBytes, long logBytes) {
         return fullness(snapshotBytes, logBytes) <= 0.75;
     }

@@ -23,8 +23,10 @@ import java.util.List;
 /**
  * The decisions and the file steps of {@code paddock recover}, which makes a stopped server's data the start of a new history (decision 0043).
  *
- * <p>The snapshot comes before the member list, so a crash never leaves the old sessions under the new voters. A repeated recovery takes a new epoch,
- * because other servers may have fetched the first snapshot.
+ * <p>The snapshot is written before the member list, so a crash never leaves the old sessions under the new voters. A repeated recovery uses
+ * a new epoch, because other servers may have fetched the first snapshot.
+ *
+ * <p>A recovery is called unused until it has served clients.
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.
  */
@@ -41,13 +43,13 @@ public final class QuorumRecovery {
     private final RecoveryId previous;
     private final long random;
 
-    /** Of the unused recovery that this one repeats, or null. A repetition gives up no more writes. */
-    private final RecoveryCutoff earlier;
+    /** The cutoff of the unused recovery that this recovery repeats, or null. A repetition discards no additional writes. */
+    private final RecoveryCutoff earlierCutoff;
 
-    /** Of the previous recovery; null if it is unreadable. */
+    /** The recorded voters of the previous recovery, or null if the record is unreadable. */
     private final RecordedVoters recorded;
 
-    /** Whether this server waits for another recovery, and may already have its list. */
+    /** Whether this server has joined another recovery, and may already have that recovery's member list. */
     private final boolean hasJoined;
 
     private long highestEpoch;
@@ -71,12 +73,12 @@ public final class QuorumRecovery {
         this.previous = RecoveryMark.recovery(state.tree());
         this.random = options.hashSeed();
         this.recorded = new VotersFile(disk, directories.snapshots(), previous.fingerprint()).tryRead();
-        this.earlier = previous.hasServed(end.epoch()) || recorded == null ? null : recorded.cutoff();
+        this.earlierCutoff = previous.hasServed(end.epoch()) || recorded == null ? null : recorded.cutoff();
         RecoveryId joined = new JoinFile(disk, directories.snapshots())
                 .read(epochs.current())
                 .recovery();
         this.hasJoined = joined.epoch() > epochs.accepted();
-        // Other servers may wait for the same recovery as this one, and take no lower epoch.
+        // Other servers may have joined the same recovery as this server, and would reject a lower epoch.
         this.highestEpoch = Math.max(epochs.accepted(), joined.epoch());
     }
 
@@ -85,9 +87,9 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Takes note of another running server, and throws if that server forbids the recovery.
+     * Compares this server with another running server, and throws if that server's state rules out the recovery.
      *
-     * @param report null if the server does not tell
+     * @param report the other server's history, or null if the server does not report it
      */
     public void compareWith(String name, boolean hasLeader, HistoryReport report) throws IOException {
         if (hasLeader) {
@@ -124,15 +126,21 @@ public final class QuorumRecovery {
         return previous.exists() && !previous.hasServed(end.epoch());
     }
 
-    /** An unused recovery has raised the zxid without a write. If its record is missing, 0 gives up the fewest writes. */
+    /**
+     * Returns the zxid of the last write. An unused recovery has raised the zxid without a write. If its record is missing, returns 0, which
+     * discards the fewest writes.
+     */
     private long lastWrite() {
-        if (earlier != null) {
-            return earlier.zxid();
+        if (earlierCutoff != null) {
+            return earlierCutoff.zxid();
         }
         return isRepetition() ? 0 : end.zxid();
     }
 
-    /** The epochs of two recoveries do not tell which has the newer writes. An unused one with a lower epoch does no harm. */
+    /**
+     * True if the other server has a conflicting recovery. The epochs of two recoveries do not show which has the newer writes. An unused
+     * recovery with a lower epoch is harmless.
+     */
     private boolean isOfAnotherRecovery(HistoryReport report) {
         RecoveryId theirs = report.recovery();
         return !theirs.isSame(previous)
@@ -153,9 +161,9 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Returns these servers with a majority of those voters, and all others as observers.
+     * Returns an ensemble of these servers with a majority quorum. The servers that are not in {@code voters} become observers.
      *
-     * @param versioned the list is dynamic, and must be newer than any that the lost servers have
+     * @param versioned true for a dynamic configuration, whose version must be newer than any version on the lost servers
      */
     public static Ensemble members(Collection<Peer> peers, Collection<Long> voters, boolean versioned, long epoch) {
         return Ensemble.majority(
@@ -171,10 +179,10 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Returns the list from before the first recovery that has not ended, or null if it is unknown. A list that is too short would end the recovery
-     * while the real one can still return, so any doubt gives null.
+     * Returns the member list from before the first recovery that has not ended, or null if it is unknown. Returns null in any doubtful
+     * case, because a list that is too short would end the recovery while the original ensemble can still return.
      *
-     * @param configured this server's list before the command
+     * @param configured this server's member list before the command
      */
     public Ensemble usualVoters(Ensemble configured, Ensemble members) {
         if (recorded != null && !recorded.lists().isEmpty()) {
@@ -208,19 +216,19 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Returns the folders with the previous files.
+     * Writes the recovered state, and returns the folders with the previous files.
      *
      * @param usual the result of {@link #usualVoters}
      */
     public List<Path> apply(Disk disk, long epoch, long nowMs, Ensemble members, Ensemble usual, MemberWriter writer)
             throws IOException {
-        RecoveryCutoff cutoff = earlier != null ? earlier : new RecoveryCutoff(lastWrite(), nowMs);
+        RecoveryCutoff cutoff = earlierCutoff != null ? earlierCutoff : new RecoveryCutoff(lastWrite(), nowMs);
         Tree tree = state.tree();
         HistoryReplacement.endSessions(tree);
         tree.lastZxid(Zxid.of(epoch, 0));
         RecoveryId recovery = previous.next(end.epoch(), epoch, random);
         RecoveryMark.markRecovered(tree, recovery);
-        // After a crash, the snapshot must not start without its cutoff.
+        // Write the cutoff first, so that a server never starts from the snapshot without it after a crash.
         new VotersFile(disk, directories.snapshots(), recovery.fingerprint())
                 .write(new RecordedVoters(recovery.fingerprint(), List.of(members), usual, cutoff));
         String record = VotersFile.PREFIX + recovery.fingerprint();
@@ -231,7 +239,8 @@ public final class QuorumRecovery {
                         state.newestTimeMs(),
                         name -> HistoryReplacement.belongsToHistory(name) && !name.equals(record));
         writer.write(members);
-        // This tells the survivor from the servers that copy its snapshot, and lets it win their election.
+        // The higher epoch distinguishes the surviving server from the servers that copy its snapshot, and lets it win
+        // the election.
         new EpochFiles(disk, directories.snapshots()).write(epoch + 1, epoch + 1);
         return folders;
     }

@@ -8,7 +8,8 @@ import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 
 /**
- * The decision and the file step of {@code paddock recover --end} (decision 0043). The other servers learn the end from this one.
+ * The decision and the file step of {@code paddock recover --end} (decision 0043). The other servers learn from this server that the
+ * recovery has ended.
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.
  */
@@ -18,7 +19,10 @@ public final class RecoveryEnd {
     private final RecoveryId recovery;
     private final RecordedVoters recorded;
 
-    /** Loads the data as a start would, and throws unless it has a recovery that has served. Pass a disk that discards changes. */
+    /**
+     * Loads the data as a start would, and throws unless it comes from a recovery that has served clients. Pass a disk that discards
+     * changes.
+     */
     public RecoveryEnd(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
         Quarantine quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
         if (quarantine.reason() != null) {
@@ -54,7 +58,10 @@ public final class RecoveryEnd {
         return recorded.hasEnded();
     }
 
-    /** Returns a list with other voters under which the data may have its latest writes, or null. A leader with the configured list could lose them. */
+    /**
+     * Returns a recorded member list whose voters differ from the configured voters, or null. The latest writes may have been committed
+     * under that list, so a leader with the configured list could lose them.
+     */
     public Ensemble otherVoters(Ensemble configured) {
         return recorded.lists().stream()
                 .filter(list -> !list.sameVoters(configured))

@@ -20,13 +20,15 @@ import java.util.List;
  */
 public final class RecoveryJoin {
 
-    /** What the join does to this server's data. */
+    /** The effect of the join on this server's data. */
     public enum Effect {
-        /** The files stay. Older data loses its vote, and the running server sets it aside when it has the recovered data. */
+        /**
+         * The files are kept. The server no longer votes with older data, and moves that data aside when it has received the recovered data.
+         */
         KEEPS_DATA,
-        /** It sets aside a recovery that has not served here, in favor of an ensemble that is serving. */
+        /** The join moves aside a recovery that has not served clients on this server, in favor of an ensemble that is serving. */
         ABANDONS_RECOVERY,
-        /** It sets aside data whose loss no recovery has announced. The operator must confirm that. */
+        /** The join moves aside data whose loss no recovery has announced. The operator must confirm this. */
         DISCARDS_WRITES
     }
 
@@ -74,7 +76,10 @@ public final class RecoveryJoin {
         return state;
     }
 
-    /** An ensemble without a recovery counts if this server has or awaits one, which was abandoned or has been replaced by a restore. */
+    /**
+     * True if this server may join the source. A serving ensemble without a recovery qualifies if this server has or awaits a recovery,
+     * which was then abandoned or replaced by a restore.
+     */
     public boolean mayJoin(HistoryReport source, boolean hasLeader) {
         return source.recovery().exists() || (hasLeader && (own.exists() || isRepeated || isWaiting));
     }
@@ -103,7 +108,8 @@ public final class RecoveryJoin {
     }
 
     /**
-     * Returns the folders with the data that was set aside. Wherever a crash interrupts this, no data can vote under the list of another history.
+     * Performs the join, and returns the folders with the data that was moved aside. After a crash at any point, the server cannot vote with
+     * its data under the member list of another history.
      *
      * @param sid this server's ID
      */
@@ -125,7 +131,7 @@ public final class RecoveryJoin {
         }
         List<Path> folders = effect == Effect.KEEPS_DATA ? List.of() : setDataAside(disk);
         if (!mustVote && !quarantine.holdsSnapshot()) {
-            quarantine.write(REASON); // Under any list, an empty server now waits for data.
+            quarantine.write(REASON); // An empty server now waits for data, whichever member list it has.
         }
         writer.write(members);
         if (!waits) {
@@ -134,19 +140,22 @@ public final class RecoveryJoin {
         return folders;
     }
 
-    /** Once the survivor's offer has ended, a voter that every quorum needs gets the data only by electing another voter (hazard H19). */
+    /**
+     * True if this server must vote although it has no data. Once the surviving server no longer offers its data, a voter that is part of
+     * every quorum can get the data only by electing another voter (hazard H19).
+     */
     private static boolean needsEmptyVote(long sid, HistoryReport source, Ensemble members) {
         return source.hasServedRecovery() && !members.decidesWithout(sid) && !members.isQuorum(voter -> voter == sid);
     }
 
     /**
-     * Leaves a server without data and without epochs, and returns the folders with its files. The quarantine marker stays, so that
-     * the server starts no empty ensemble.
+     * Moves the server's data and epochs aside, and returns the folders with those files. The quarantine marker stays, so that the server
+     * does not start an empty ensemble.
      */
     private List<Path> setDataAside(Disk disk) throws IOException {
         Quarantine quarantine = quarantine(disk, directories);
         if (!isRepeated && disk.exists(quarantine.marker())) {
-            quarantine.lift(); // It describes earlier data.
+            quarantine.lift(); // The existing marker refers to earlier data.
         }
         // A quarantine keeps the accepted epoch, which may be above that of the other ensemble.
         disk.deleteIfExists(directories.snapshots().resolve(EpochFiles.ACCEPTED));

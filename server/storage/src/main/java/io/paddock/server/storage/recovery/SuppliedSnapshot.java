@@ -23,15 +23,15 @@ import java.util.Arrays;
  */
 public final class SuppliedSnapshot {
 
-    /** Begins the names of folders with what was there before. */
-    private static final String KEPT = "before-restore-";
+    /** The name prefix of the folders with the replaced data. */
+    private static final String FOLDER_PREFIX = "before-restore-";
 
     private SuppliedSnapshot() {}
 
     /**
-     * Reads it, packed or not, into a tree that ends with the transaction that it names last.
+     * Reads a snapshot, compressed or not. The tree's last zxid is the one that the snapshot records.
      *
-     * @throws IOException if it is none, or not whole; the message says what is wrong with it
+     * @throws IOException if the file is not a snapshot or is incomplete; the message describes the defect
      */
     public static Tree read(Disk disk, Path file, RecoveryOptions options) throws IOException {
         SnapshotFile given = new SnapshotFile(file, Long.MAX_VALUE, compressionOf(disk, file));
@@ -59,12 +59,12 @@ public final class SuppliedSnapshot {
     }
 
     /**
-     * Makes a given tree the newest snapshot of a history, durably: a start finds it, and nothing behind it in the log. The tree that was there
-     * is written into a folder beside it, which nothing removes but a person.
+     * Durably writes {@code given} as the newest snapshot, so that the next start loads it and replays no log. First saves the former tree
+     * in a new folder, which only an operator removes.
      *
-     * @param given goes on behind the former: its zxid is the higher one
-     * @return the folder
-     * @throws IOException only if a start still finds the former tree
+     * @param given must have a higher zxid than {@code former}
+     * @return the folder with the former tree
+     * @throws IOException only if the next start would still load the former tree
      */
     public static Path replace(
             Disk disk, Path snapDirectory, TreeCapture former, TreeCapture given, SnapshotOptions options)
@@ -77,18 +77,18 @@ public final class SuppliedSnapshot {
     /** Writes the tree that a restore replaces into a new folder that only the owner can read, and returns the folder. */
     public static Path keep(Disk disk, Path snapDirectory, TreeCapture former, SnapshotOptions options)
             throws IOException {
-        Path folder = Quarantine.newFolder(disk, snapDirectory, KEPT);
+        Path folder = Quarantine.newFolder(disk, snapDirectory, FOLDER_PREFIX);
         new SnapshotWriter(disk, folder, options).write(former);
         return folder;
     }
 
     private static Compression compressionOf(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.read(path)) {
-            for (Compression packed : new Compression[] {Compression.GZ, Compression.SNAPPY}) {
-                ByteBuffer begin = ByteBuffer.allocate(packed.magic().length);
+            for (Compression compression : new Compression[] {Compression.GZ, Compression.SNAPPY}) {
+                ByteBuffer begin = ByteBuffer.allocate(compression.magic().length);
                 while (begin.hasRemaining() && file.read(begin.position(), begin) > 0) {}
-                if (Arrays.equals(begin.array(), packed.magic())) {
-                    return packed;
+                if (Arrays.equals(begin.array(), compression.magic())) {
+                    return compression;
                 }
             }
         }

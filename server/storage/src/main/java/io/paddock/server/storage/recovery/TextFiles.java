@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Reads and replaces the small records beside the snapshots. */
+/** Reads and replaces the small text files in the snapshot directory. */
 final class TextFiles {
 
     private static final int BYTES_MAX = 4 << 20;
@@ -22,7 +22,7 @@ final class TextFiles {
         }
     }
 
-    /** A crash leaves the old or the new file. */
+    /** Replaces the file atomically: a crash leaves the old or the new content. */
     static void replace(Disk disk, Path path, String text) throws IOException {
         Path unfinished = path.resolveSibling(path.getFileName() + EpochFiles.UNFINISHED);
         disk.deleteIfExists(unfinished);

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Keeps the {@link RecordedVoters} beside the snapshots. ZooKeeper and earlier releases ignore the file.
+ * Stores the {@link RecordedVoters} in the snapshot directory. ZooKeeper and earlier releases ignore the file.
  *
  * <p>Each recovery has its own file. A server writes the new record before the new snapshot, and a crash must not leave the old data without its record.
  *
- * <p>An empty file with another name records the end of a recovery. Release 1.2.0 writes the record again whenever it serves, so the end must outrank
- * the record.
+ * <p>An empty file with another name marks the end of a recovery. That marker takes precedence over the record, because release 1.2.0 writes
+ * the record again whenever it serves.
  */
 public final class VotersFile {
 
@@ -48,7 +48,7 @@ public final class VotersFile {
         }
     }
 
-    /** Reads the record for a server's start, and deletes the records that have outlived the end. */
+    /** Reads the record at a server's start. If the recovery has ended, deletes any leftover records. */
     public RecordedVoters load() throws IOException {
         RecordedVoters voters = read();
         if (voters.hasEnded()) {
@@ -57,7 +57,7 @@ public final class VotersFile {
         return voters;
     }
 
-    /** Returns null if the file is unreadable. The commands that ask for this replace the file. */
+    /** Returns null if the file is unreadable. The commands that call this method replace the file anyway. */
     RecordedVoters tryRead() {
         try {
             return read();
@@ -66,7 +66,7 @@ public final class VotersFile {
         }
     }
 
-    /** A crash leaves the old or the new file. */
+    /** Writes the record atomically: a crash leaves the old or the new content. */
     public void write(RecordedVoters voters) throws IOException {
         if (voters.hasEnded()) {
             TextFiles.replace(disk, end, "");
