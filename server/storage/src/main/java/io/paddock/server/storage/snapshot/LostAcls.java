@@ -13,6 +13,6 @@ public interface LostAcls {
 
     LostAcls BORNE = finding -> {};
 
-    /** If it returns, the znode gets a list that allows nothing. */
+    /** Throws to reject the snapshot. If this method returns, the znode gets an ACL that allows nothing. */
     void onFound(String finding) throws DamagedSnapshot;
 }

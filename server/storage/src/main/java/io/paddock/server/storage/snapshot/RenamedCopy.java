@@ -25,26 +25,31 @@ public final class RenamedCopy {
 
     private RenamedCopy() {}
 
-    /** Whether the state is older than its name. A snapshot may show more than its name says, and never less. */
+    /** True if the snapshot's content is older than its name. A real snapshot may be newer than its name, but never older. */
     static boolean isBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
         return isBehind(lastZxid(disk, snapshot), snapshot);
     }
 
-    /** As {@link #isBehindItsName}, also of a packed file, which may have to be read to its end: for who is about to remove it. */
+    /**
+     * Like {@link #isBehindItsName}, but also checks a compressed file, which may require reading all of it. Call before deleting a
+     * snapshot.
+     */
     public static boolean provesBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
-        return isBehind(lastZxidEvenIfPacked(disk, snapshot), snapshot);
+        return isBehind(lastZxidEvenIfCompressed(disk, snapshot), snapshot);
     }
 
     private static boolean isBehind(long last, SnapshotFile snapshot) {
         return last == FOLDER || (last >= 0 && last < snapshot.zxid());
     }
 
-    /** Whether no server would have given this name: it is not even of the same epoch. May read a packed file to its end. */
+    /**
+     * True if the file is a renamed copy: its content is older than its name, or from another epoch. May read a compressed file to its end.
+     */
     public static boolean isOf(Disk disk, SnapshotFile snapshot) throws IOException {
-        return isOf(lastZxidEvenIfPacked(disk, snapshot), snapshot);
+        return isOf(lastZxidEvenIfCompressed(disk, snapshot), snapshot);
     }
 
-    /** The same as far as the end of the file tells. */
+    /** Like {@link #isOf(Disk, SnapshotFile)}, but reads only the end of the file, and does not check a compressed file. */
     public static boolean isPlainlyOf(Disk disk, SnapshotFile snapshot) throws IOException {
         return isOf(lastZxid(disk, snapshot), snapshot);
     }
@@ -53,29 +58,32 @@ public final class RenamedCopy {
         return isBehind(last, snapshot) || (last >= 0 && Zxid.epoch(last) != Zxid.epoch(snapshot.zxid()));
     }
 
-    /** A name with a letter in its number is no date: that spares reading most of what a server has written. */
-    private static long lastZxidEvenIfPacked(Disk disk, SnapshotFile snapshot) throws IOException {
+    /**
+     * Returns the last zxid, and reads the whole file if necessary. It does so only if the zxid in the name has no hex letters and so could
+     * be a date. That excludes most real snapshots.
+     */
+    private static long lastZxidEvenIfCompressed(Disk disk, SnapshotFile snapshot) throws IOException {
         long last = lastZxid(disk, snapshot);
         if (last != UNKNOWN || !Long.toHexString(snapshot.zxid()).chars().allMatch(Character::isDigit)) {
             return last;
         }
         try (InputStream in = snapshot.open(disk)) {
             last = SnapshotReader.pass(in, SnapshotSink.NOTHING).lastProcessedZxid();
-            // Older releases do not write it down: their znodes tell at least of a later epoch.
+            // Older releases do not record the last zxid. Their znodes can at least reveal a later epoch.
             return last >= 0 ? last : SnapshotReader.facts(disk, snapshot).newestZxid();
-        } catch (IOException damaged) {
+        } catch (IOException corrupt) {
             return disk.isFolder(snapshot.path()) ? FOLDER : UNKNOWN;
         }
     }
 
-    /** The name under which a server would have written what is in a snapshot, as far as that can be told. */
+    /** Returns the name that a server would have given this snapshot, as far as the file shows it. */
     public static String formerName(Disk disk, Path directory, String name) throws IOException {
         long last = SnapshotFile.isNamed(name) ? lastZxid(disk, SnapshotFile.named(directory, name)) : UNKNOWN;
         return SnapshotFile.PREFIX
                 + Long.toHexString(last >= 0 ? last : FileName.of(name).zxid());
     }
 
-    /** What the last section of the file says. A packed one is not asked. */
+    /** Returns the zxid in the last section of the file, or {@link #UNKNOWN} if there is none or the file is compressed. */
     private static long lastZxid(Disk disk, SnapshotFile snapshot) throws IOException {
         if (snapshot.compression() != Compression.NONE) {
             return UNKNOWN;

@@ -19,26 +19,26 @@ final class SnappyCompressor {
     private static final int NEAR_BYTES_MAX = 11;
     private static final int NEAR_DISTANCE_MAX = 2047;
 
-    /** The search takes steps that are a byte longer for every 32 since the last match: it hurries over what cannot be packed. */
-    private static final int HURRY_SHIFT = 5;
+    /** The search step grows by 1 byte for every 32 bytes since the last match, so incompressible data is skipped quickly. */
+    private static final int SKIP_SHIFT = 5;
 
-    /** By a hash of four bytes, where these were last. */
-    private final char[] seen = new char[1 << HASH_BITS];
+    /** The last position of each 4-byte sequence, indexed by its hash. */
+    private final char[] lastPositions = new char[1 << HASH_BITS];
 
-    /** A copy saves a byte at least. A literal of up to 60 costs one, and a longer one three. */
+    /** Large enough for the worst case: a copy saves at least 1 byte, a literal of up to 60 bytes adds 1 byte, and a longer literal adds 3. */
     private final byte[] out = new byte[SnappyFraming.BLOCK_BYTES + SnappyFraming.BLOCK_BYTES / 16];
 
     private int size;
 
-    /** Begins with what was packed last. */
+    /** Returns the output buffer, which starts with the last compressed block. */
     byte[] bytes() {
         return out;
     }
 
     /**
-     * Answers the packed length.
+     * Compresses one block, and returns the compressed length.
      *
-     * @param in begins with the block, and has {@link SnappyDecompressor#SLACK_BYTES} behind it
+     * @param in starts with the block, followed by at least {@link SnappyDecompressor#SLACK_BYTES} spare bytes
      */
     int pack(byte[] in, int end) {
         size = 0;
@@ -47,7 +47,7 @@ final class SnappyCompressor {
             put(rest | 0x80);
         }
         put(rest);
-        Arrays.fill(seen, (char) 0);
+        Arrays.fill(lastPositions, (char) 0);
         int done = 0;
         for (int at = 1; at <= end - MATCH_BYTES_MIN; ) {
             int earlier = exchange(in, at);
@@ -59,18 +59,18 @@ final class SnappyCompressor {
                 done = at;
                 exchange(in, at - 1);
             } else {
-                at += 1 + ((at - done) >>> HURRY_SHIFT);
+                at += 1 + ((at - done) >>> SKIP_SHIFT);
             }
         }
         literal(in, done, end - done);
         return size;
     }
 
-    /** Notes that place, and answers the last one with the same hash. */
+    /** Records this position in the hash table, and returns the previous position with the same hash. */
     private int exchange(byte[] in, int at) {
         int slot = ((int) INT.get(in, at) * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
-        int earlier = seen[slot];
-        seen[slot] = (char) at;
+        int earlier = lastPositions[slot];
+        lastPositions[slot] = (char) at;
         return earlier;
     }
 

@@ -27,12 +27,12 @@ final class SnappyDecompressor {
     static final int SHORT_LITERAL_BYTES_MAX = 60;
     static final int COPY_BYTES_MAX = 64;
 
-    /** Most elements are shorter, and are moved as two longs: so both arrays have that much room behind their content. */
+    /** The spare bytes that both arrays need after their content. Most elements are shorter than this, and are copied as two longs. */
     static final int SLACK_BYTES = 2 * Long.BYTES;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    /** Three bytes give 64 at most. */
+    /** A bound on the expansion ratio: 3 input bytes produce at most 64 output bytes. */
     private static final int GROWTH_MAX = 22;
 
     private static final int LENGTH_BYTES_MAX = 5;
@@ -40,20 +40,20 @@ final class SnappyDecompressor {
     private final int bytesMax;
     private byte[] out = new byte[SnappyFraming.BLOCK_BYTES + SLACK_BYTES];
 
-    /** @param bytesMax a block that claims to unpack to more is damaged */
+    /** @param bytesMax a block that declares a larger uncompressed length is corrupt */
     SnappyDecompressor(int bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** Begins with what was unpacked last. */
+    /** Returns the output buffer, which starts with the last decompressed block. */
     byte[] bytes() {
         return out;
     }
 
     /**
-     * Answers the unpacked length.
+     * Decompresses one block, and returns the uncompressed length.
      *
-     * @param in begins with the block, and has {@link #SLACK_BYTES} behind it
+     * @param in starts with the block, followed by at least {@link #SLACK_BYTES} spare bytes
      */
     int unpack(byte[] in, int end) throws IOException {
         long size = 0;
@@ -66,11 +66,11 @@ final class SnappyDecompressor {
         if (size + SLACK_BYTES > out.length) {
             out = new byte[(int) size + SLACK_BYTES];
         }
-        unpackElements(in, at, end, out, (int) size);
+        decompressElements(in, at, end, out, (int) size);
         return (int) size;
     }
 
-    private static void unpackElements(byte[] in, int from, int end, byte[] out, int size) throws IOException {
+    private static void decompressElements(byte[] in, int from, int end, byte[] out, int size) throws IOException {
         int done = 0;
         int at = from;
         while (at < end) {
@@ -106,7 +106,7 @@ final class SnappyDecompressor {
         return value & (-1L >>> (Long.SIZE - Byte.SIZE * bytes));
     }
 
-    /** What has been repeated is part of the pattern, which so doubles in each turn. */
+    /** Copies earlier output, which may overlap the target. The copied bytes extend the pattern, so it doubles in each iteration. */
     private static void repeat(byte[] out, int at, int distance, int length) {
         for (int done = 0; done < length; ) {
             int count = Math.min(distance + done, length - done);
@@ -115,7 +115,7 @@ final class SnappyDecompressor {
         }
     }
 
-    /** May write up to {@link #SLACK_BYTES} however few are wanted. */
+    /** Copies bytes. Writes at least {@link #SLACK_BYTES} bytes, even if {@code count} is smaller. */
     static void move(byte[] in, int from, byte[] out, int to, int count) {
         if (count <= SLACK_BYTES) {
             long first = (long) LONG.get(in, from);
@@ -127,9 +127,9 @@ final class SnappyDecompressor {
         }
     }
 
-    private static void require(boolean condition, String otherwise) throws IOException {
+    private static void require(boolean condition, String problem) throws IOException {
         if (!condition) {
-            throw new IOException("a Snappy chunk is corrupt: " + otherwise);
+            throw new IOException("a Snappy chunk is corrupt: " + problem);
         }
     }
 }

@@ -31,19 +31,22 @@ public final class SnapshotDraft implements AutoCloseable {
 
     private static final String PREFIX = FileName.UNFINISHED + "received.";
 
-    /** The leader hears nothing during the last force, and must not be slowed down to the pace of this disk either. */
+    /**
+     * The draft is abandoned above this backlog. The leader gets no response during the last fsync, and must not be slowed to the speed of
+     * this disk either.
+     */
     static final long UNFORCED_BYTES_MAX = 2L * WritePace.PIECE_BYTES_MAX;
 
     private final Disk disk;
     private final Path path;
     private final Adler32 adler = new Adler32();
 
-    /** Null if it could not be made. */
+    /** Null if the file could not be created. */
     private DiskFile file;
 
-    private final BackgroundFileWork forces = new BackgroundFileWork((from, to) -> file.force());
+    private final BackgroundFileWork fsyncs = new BackgroundFileWork((from, to) -> file.force());
     private long position;
-    private boolean givenUp;
+    private boolean abandoned;
     private boolean finished;
 
     private SnapshotDraft(Disk disk, Path path) {
@@ -83,19 +86,19 @@ public final class SnapshotDraft implements AutoCloseable {
     }
 
     void append(byte[] bytes, int from, int length) {
-        if (!givenUp && position - forces.done() > UNFORCED_BYTES_MAX) {
-            givenUp = true;
+        if (!abandoned && position - fsyncs.done() > UNFORCED_BYTES_MAX) {
+            abandoned = true;
             LOG.info("The disk is slower than the leader's snapshot transfer; the snapshot will be written"
                     + " after the transfer");
         }
-        if (givenUp) {
+        if (abandoned) {
             return;
         }
         try {
             file.write(position, ByteBuffer.wrap(bytes, from, length));
             adler.update(bytes, from, length);
             position += length;
-            forces.reached(position);
+            fsyncs.reached(position);
         } catch (IOException e) {
             fail(e);
         }
@@ -106,12 +109,15 @@ public final class SnapshotDraft implements AutoCloseable {
         bytes.clear();
     }
 
-    /** Before {@link #finish}: it is going to leave no file. */
+    /** Abandons the draft, so that it leaves no file. Call before {@link #finish}. */
     void giveUp() {
-        givenUp = true;
+        abandoned = true;
     }
 
-    /** Behind the last znode. Does not wait for the disk: a link that ended meanwhile would take the whole tree with it. */
+    /**
+     * Completes the file after the last znode. The result waits for the fsync and returns the file, or null if the draft was abandoned. This
+     * method itself does not wait for the disk: if the connection closed meanwhile, the whole received tree would be lost.
+     */
     public Supplier<Path> finish(long zxid, long digest, SnapshotOptions options) {
         WireOutput end = new WireOutput();
         SnapshotFormat.end(end, zxid, digest, options, () -> {
@@ -120,17 +126,17 @@ public final class SnapshotDraft implements AutoCloseable {
         });
         append(end);
         finished = true;
-        return CompletableFuture.supplyAsync(this::settle, BackgroundFileWork::inBackground)::join;
+        return CompletableFuture.supplyAsync(this::syncOrDelete, BackgroundFileWork::inBackground)::join;
     }
 
-    /** Waits for the disk, and leaves a whole file or none. */
-    private Path settle() {
+    /** Waits for the fsync, and returns the complete file. If the draft is incomplete, deletes it and returns null. */
+    private Path syncOrDelete() {
         if (file == null) {
             return null;
         }
         try (DiskFile open = file) {
-            forces.await();
-            if (finished && !givenUp) {
+            fsyncs.await();
+            if (finished && !abandoned) {
                 open.force();
                 return path;
             }
@@ -142,7 +148,7 @@ public final class SnapshotDraft implements AutoCloseable {
     }
 
     private void fail(IOException cause) {
-        givenUp = true;
+        abandoned = true;
         LOG.warn(
                 "Cannot write {}: {}. The snapshot will be written again after the transfer from the" + " leader",
                 path,
@@ -152,7 +158,7 @@ public final class SnapshotDraft implements AutoCloseable {
     @Override
     public void close() {
         if (!finished) {
-            settle();
+            syncOrDelete();
         }
     }
 }

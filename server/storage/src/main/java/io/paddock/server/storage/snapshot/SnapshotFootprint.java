@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * The heap that a snapshot's tree would take, computed without building the tree.
  *
- * @param heapBytes by the rules of {@link Footprint}
+ * @param heapBytes the size by the rules of {@link Footprint}
  */
 public record SnapshotFootprint(long znodes, long heapBytes) {
 

@@ -11,6 +11,6 @@ public interface SnapshotGuard {
 
     default void beforeWrite(int bytes) throws IOException {}
 
-    /** Follows each {@link #beforeSnapshot} that has returned. */
+    /** Called once for each {@link #beforeSnapshot} that has returned normally. */
     default void afterSnapshot(boolean complete) {}
 }

@@ -16,15 +16,15 @@ import java.util.Map;
 final class SnapshotNodes {
     private static final int LENGTH_MAX = Integer.MAX_VALUE / 4;
 
-    /** The path "/" behind its length. */
+    /** The size of the end marker: a length field and the path "/". */
     private static final int END_BYTES = Integer.BYTES + 1;
 
-    /** The id of its ACL, and its stat. */
-    private static final int BEHIND_DATA_BYTES = Long.BYTES + StatPersisted.BYTES;
+    /** The size of the fields after a znode's data: the ACL ID and the stat. */
+    private static final int AFTER_DATA_BYTES = Long.BYTES + StatPersisted.BYTES;
 
     private static final int SHOWN_BYTES_MAX = 300;
 
-    /** Its aversion begins at -1. */
+    /** This znode's aversion starts at -1. */
     private static final Path CONFIGURATION = Path.of("/zookeeper/config");
 
     private final SnapshotInput in;
@@ -34,12 +34,12 @@ final class SnapshotNodes {
     private final LostAcls lostAcls;
     private final SnapshotSink sink;
 
-    /** Of the znode before. */
+    /** The ACL ID of the previous znode. The next field is its ACL. */
     private long aclId = SnapshotFormat.OPEN_ACL_ID;
 
     private List<Acl> acl = Acl.OPEN;
 
-    /** @param beganAtZxid the last transaction that was applied when the snapshot was begun, or an earlier one */
+    /** @param beganAtZxid the last applied transaction when the snapshot began, or an earlier one */
     SnapshotNodes(SnapshotInput in, Map<Long, List<Acl>> acls, long beganAtZxid, LostAcls lostAcls, SnapshotSink sink) {
         this.in = in;
         this.acls = acls;
@@ -49,7 +49,10 @@ final class SnapshotNodes {
         this.sink = sink;
     }
 
-    /** A loop that is entered once is interpreted for its first 60,000 turns: so it does nothing but call. */
+    /**
+     * Passes all znodes to the sink. The loop only calls methods, because the JVM interprets a loop that is entered once for its first
+     * 60,000 iterations.
+     */
     void passAll() throws IOException {
         while (hasNext()) {
             passNext();
@@ -79,7 +82,7 @@ final class SnapshotNodes {
             throw in.unreasonable(dataLength);
         }
         int dataEnd = data + Math.max(0, dataLength);
-        in.need(dataEnd + BEHIND_DATA_BYTES);
+        in.need(dataEnd + AFTER_DATA_BYTES);
         long id = in.peekInt64(dataEnd);
         if (id != aclId || acl == UnknownAcl.LIST) {
             findAcl(id, pathLength, dataEnd + Long.BYTES);
@@ -98,12 +101,13 @@ final class SnapshotNodes {
             throw new DamagedSnapshot("the znode at byte " + in.streamPosition()
                     + ", or one shortly before, is invalid: " + e.getMessage());
         }
-        in.skip(dataEnd + BEHIND_DATA_BYTES);
+        in.skip(dataEnd + AFTER_DATA_BYTES);
     }
 
     /**
-     * Apache's server writes the table first, and numbers the lists that come meanwhile upwards. When it replays what gave them, it can lose one for good
-     * (storage, section 5.5).
+     * Looks up the ACL with this ID. ZooKeeper writes the ACL table first, so ACLs that are created during the snapshot have higher IDs and
+     * are missing from the table. When ZooKeeper replays the transactions that created them, it can lose an ACL permanently (storage,
+     * section 5.5).
      */
     private void findAcl(long id, int pathLength, int stat) throws DamagedSnapshot {
         aclId = id;
@@ -116,21 +120,21 @@ final class SnapshotNodes {
             throw new DamagedSnapshot("the znode at byte " + in.streamPosition() + lacks);
         }
         int path = in.position() + Integer.BYTES;
-        Path user = Path.ofUtf8(Arrays.copyOfRange(in.buffer(), path, path + pathLength));
-        if (id < aclIdMax || !mayHaveLaterAcl(user, stat)) {
-            lostAcls.onFound("the znode " + shown(user) + " at byte " + in.streamPosition() + lacks);
+        Path znode = Path.ofUtf8(Arrays.copyOfRange(in.buffer(), path, path + pathLength));
+        if (id < aclIdMax || !mayHaveLaterAcl(znode, stat)) {
+            lostAcls.onFound("the znode " + printable(znode) + " at byte " + in.streamPosition() + lacks);
         }
     }
 
-    /** Its bytes have passed no seal yet. */
-    private static String shown(Path path) {
+    /** Returns the path shortened and sanitized for a message, because its checksum has not been verified yet. */
+    private static String printable(Path path) {
         return new String(path.utf8(), 0, Math.min(path.length(), SHOWN_BYTES_MAX), StandardCharsets.UTF_8)
                 .replaceAll("\\p{Cntrl}", "?");
     }
 
-    private boolean mayHaveLaterAcl(Path user, int statOffset) {
+    private boolean mayHaveLaterAcl(Path znode, int statOffset) {
         int from = in.position() + statOffset;
         StatPersisted stat = StatPersisted.read(new WireInput(in.buffer(), from, from + StatPersisted.BYTES));
-        return stat.czxid() > beganAtZxid || stat.aversion() > (user.equals(CONFIGURATION) ? -1 : 0);
+        return stat.czxid() > beganAtZxid || stat.aversion() > (znode.equals(CONFIGURATION) ? -1 : 0);
     }
 }

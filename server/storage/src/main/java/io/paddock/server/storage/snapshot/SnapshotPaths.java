@@ -11,7 +11,7 @@ public final class SnapshotPaths implements SnapshotSink {
 
     /** Receives the root first, with an empty path, and then the other znodes in pre-order. */
     public interface Visitor {
-        /** The path is a range of an array that is valid for the call. */
+        /** The path is a range of an array that is valid only during the call. */
         void znode(byte[] bytes, int path, int pathLength, int dataBytes);
     }
 
@@ -24,9 +24,9 @@ public final class SnapshotPaths implements SnapshotSink {
     }
 
     /**
-     * Returns what is wrong with the file after its last znode, or null if nothing is.
+     * Passes the znodes to the visitor. Returns a description of any defect after the last znode, or null if there is none.
      *
-     * @param name of the file, which tells its compression
+     * @param name the file name, which determines the compression
      * @throws IOException if the znodes cannot be read
      */
     public static String list(InputStream file, String name, Visitor visitor) throws IOException {

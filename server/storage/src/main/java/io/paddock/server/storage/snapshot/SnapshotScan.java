@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
  */
 public final class SnapshotScan implements SnapshotSink {
 
-    /** Receives a znode as ranges of an array that is valid for the call. The data's length is -1 for null. */
+    /** Receives a znode as ranges of an array that is valid only during the call. The data's length is -1 for null. */
     public interface Visitor {
         void node(byte[] bytes, int path, int pathLength, int data, int dataLength, List<Acl> acl, int stat);
     }
@@ -37,8 +37,8 @@ public final class SnapshotScan implements SnapshotSink {
      * The zxids that a snapshot shows. Either can be above the zxid in its name, because ZooKeeper's snapshots are fuzzy.
      *
      * @param newestChange the newest zxid in the stat of a znode
-     * @param lastProcessed the last transaction before the file was finished; 0 if the file does not say. Before ZooKeeper 3.9, only the digest
-     *     tells it.
+     * @param lastProcessed the last transaction before the file was finished; 0 if the file does not record it. Before ZooKeeper 3.9, only
+     *     the digest section has it.
      */
     public record Zxids(long newestChange, long lastProcessed) {}
 
@@ -57,7 +57,7 @@ public final class SnapshotScan implements SnapshotSink {
 
     @Override
     public void node(byte[] bytes, int path, int pathLength, int data, int dataLength, List<Acl> acl, int stat) {
-        // The configuration has a zxid that belongs to no transaction.
+        // The configuration znode has a zxid that belongs to no transaction.
         if (!NodeDigest.isLeftOut(bytes, path, pathLength)) {
             statInput.reset(bytes, stat, stat + StatPersisted.BYTES);
             StatPersisted persisted = StatPersisted.read(statInput);

@@ -8,14 +8,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the log is rolled and when a snapshot is taken (storage, section 8; decision 0037).
  *
- * <p>The schedule decides whenever the log has grown by a random amount between half and all of a limit. A snapshot is due if the operator has set that
- * limit, or if the log since the last snapshot has reached a random share of a snapshot's size. The random amounts keep the servers of an ensemble
- * from taking their snapshots together.
+ * <p>The schedule is checked each time the log has grown by a random amount between half and all of a limit. A snapshot is due if the operator
+ * has set that limit, or if the log since the last snapshot has reached a random share of a snapshot's size. The random amounts keep the
+ * servers of an ensemble from taking their snapshots together.
  *
- * <p>A purge script may keep only the newest {@link #LOGS_KEPT} logs. So the schedule rolls the log only for a snapshot, and takes a snapshot
- * when logs with other causes have reached that number.
+ * <p>A purge script may keep only the newest {@link #LOGS_KEPT} logs. So the schedule rolls the log only for a snapshot. If other causes
+ * create that many logs, the schedule also takes a snapshot.
  *
- * <p>A server without a leader may show uncommitted transactions, so a snapshot that becomes due then waits for a leader. Any thread.
+ * <p>The tree of a server without a leader may contain uncommitted transactions, so a due snapshot waits until there is a leader.
+ * Thread-safe.
  */
 public final class SnapshotSchedule {
 
@@ -24,10 +25,10 @@ public final class SnapshotSchedule {
      *
      * @param snapCount records between two decisions; less than 2 counts as 2
      * @param snapSizeBytes bytes between two decisions; 0 or less for no limit
-     * @param countIsSet whether the operator has set {@code snapCount}, which then causes a snapshot whatever it costs
-     * @param sizeIsSet the same for {@code snapSizeBytes}
+     * @param countIsSet whether the operator has set {@code snapCount}, which then triggers a snapshot regardless of its cost
+     * @param sizeIsSet whether the operator has set {@code snapSizeBytes}, with the same effect
      * @param standalone whether the tree gets a snapshot after every start that has replayed something
-     * @param largeBytes a snapshot above this size is kept out of starts and failovers
+     * @param largeBytes a snapshot above this size counts as large, and is postponed during starts and failovers
      * @param settleMs a large snapshot waits for between half and all of this time after the server begins to serve
      */
     public record Options(
@@ -42,7 +43,7 @@ public final class SnapshotSchedule {
         public static final long LARGE_BYTES = 32 << 20;
         public static final long SETTLE_MS = 60_000;
 
-        /** A snapshot for every {@code snapCount} transactions at most, on a server of an ensemble. */
+        /** Returns options for a server of an ensemble that takes a snapshot after at most {@code snapCount} transactions. */
         public static Options every(int snapCount) {
             return new Options(snapCount, 0, true, false, false, LARGE_BYTES, SETTLE_MS);
         }
@@ -59,15 +60,18 @@ public final class SnapshotSchedule {
     /** Purge scripts keep at least this many of the newest logs, whether or not a snapshot covers the older ones. */
     public static final int LOGS_KEPT = 3;
 
-    /** For {@link #onNeededFiles}: the files give no reason for a snapshot. */
+    /** The argument of {@link #onNeededFiles} if the files require no snapshot. */
     public static final long NO_SNAPSHOT = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
 
-    /** Snapshots write at most 9 times the log. */
+    /** The minimum ratio of log size to snapshot size. It limits snapshot writes to 9 times the log writes. */
     private static final double SHARE_MIN = 1.0 / 9;
 
-    /** Small writes to random znodes replay about 4 times slower per byte than a snapshot loads. So this share replays a little faster than the snapshot loads. */
+    /**
+     * The maximum ratio of log size to snapshot size. Small writes to random znodes replay about 4 times slower per byte than a snapshot
+     * loads, so a log of this size replays a little faster than the snapshot loads.
+     */
     private static final double SHARE_MAX = 1.0 / 5;
 
     private static final long RETRY_MS_MIN = 10_000;
@@ -77,13 +81,16 @@ public final class SnapshotSchedule {
     private final Options options;
     private final long snapCount;
     private final Random random;
-    private final BooleanSupplier take;
+    private final BooleanSupplier requestSnapshot;
 
-    /** From 0 to 1: where the present limits lie between half and all of their maximum. */
+    /** Random numbers from 0 to 1, which place the current limits between half and all of their maximum. */
     private double recordsDraw;
 
     private double bytesDraw;
-    /** Drawn once per snapshot: with a new draw at each roll, every server would end up near the minimum. */
+    /**
+     * The random number for the share. It is drawn once per snapshot: with a new number at each roll, every server would end up near the
+     * minimum.
+     */
     private double shareDraw;
 
     private long snapshotBytes;
@@ -98,36 +105,40 @@ public final class SnapshotSchedule {
     /** Doubles with each failure in a row, because an attempt can take minutes. */
     private long retryDelayMs = RETRY_MS_MIN;
 
+    /** True while the tree contains only committed transactions. */
     private boolean agreed;
     /** Whether the server has served for long enough to take a large snapshot. */
     private boolean settled;
 
     private long settledAtMs = UNSET;
-    private boolean owed;
+    private boolean pending;
     /** Whether the last batch has reached a limit that the operator has set. */
     private boolean demanded;
-    /** The log has transactions for which no snapshot has been begun. */
+    /** True if the log has transactions that no started snapshot covers. */
     private boolean unsaved;
-    /** There have been writes, but less than half of what makes the next snapshot due. */
+    /** True if there have been writes, but less than half of the amount that makes the next snapshot due. */
     private boolean early;
 
-    /** Nothing waits for the tree before the first report. */
+    /** The last zxid that the tree has applied. The initial value ensures that no snapshot waits for the tree before the first report. */
     private long appliedZxid = Long.MAX_VALUE;
 
-    /** The end of the file that was rolled last. A snapshot waits for it, so that the next start does not need that file. */
+    /**
+     * The last zxid of the most recently rolled log. A snapshot waits until the tree has applied it, so that the next start does not need
+     * that log.
+     */
     private long rolledZxid;
 
-    // As last reported to onNeededFiles.
+    // The values of the last call of onNeededFiles.
     private int neededLogs;
     private long wantedZxid = NO_SNAPSHOT;
     private boolean filesMissing;
 
-    /** {@code take} asks for a snapshot, and returns false if none can be taken now. */
-    public SnapshotSchedule(Options options, Random random, BooleanSupplier take) {
+    /** {@code requestSnapshot} starts a snapshot, and returns false if none can be taken now. */
+    public SnapshotSchedule(Options options, Random random, BooleanSupplier requestSnapshot) {
         this.options = options;
         this.snapCount = Math.max(2, options.snapCount);
         this.random = random;
-        this.take = take;
+        this.requestSnapshot = requestSnapshot;
         draw();
         shareDraw = bytesDraw;
     }
@@ -137,8 +148,8 @@ public final class SnapshotSchedule {
         bytesDraw = random.nextDouble();
     }
 
-    private static long upperHalf(long most, double draw) {
-        long half = most / 2;
+    private static long upperHalf(long max, double draw) {
+        long half = max / 2;
         return half + (long) (draw * (double) half);
     }
 
@@ -150,9 +161,9 @@ public final class SnapshotSchedule {
     /**
      * Call once, after recovery and {@link #onTreeSize}.
      *
-     * @param replayed records of the log
+     * @param replayed the number of replayed log records
      * @param replayedBytes their length in the log
-     * @param written whether recovery has left a snapshot of its result
+     * @param written whether recovery has written a snapshot of its result
      */
     public synchronized void onRecovered(long replayed, long replayedBytes, boolean written) {
         unsaved = replayed > 0 && !written;
@@ -163,26 +174,27 @@ public final class SnapshotSchedule {
                 || (options.sizeIsSet && options.snapSizeBytes > 0 && replayedBytes >= options.snapSizeBytes / 2);
         boolean byDefault = options.standalone || (isLarge() ? !options.countIsSet && reachesShare(1) : reachesLimit);
         demanded = unsaved && isSet;
-        owed = unsaved && (isSet || byDefault);
+        pending = unsaved && (isSet || byDefault);
     }
 
     /**
-     * Operators restart a quiet ensemble to get a complete snapshot, because ZooKeeper's new leader writes one. A failover is not worth a large one, so
-     * only a leader that has logged nothing since its start takes that.
+     * Called when this server becomes the leader. Operators restart an idle ensemble to get a complete snapshot, because ZooKeeper's new
+     * leader writes one. A large snapshot is too expensive for a failover, so a leader takes one only if it has logged nothing since its
+     * start.
      */
     public synchronized void onLeading() {
-        owed |= unsaved && (!isLarge() || appendedBytes == 0);
+        pending |= unsaved && (!isLarge() || appendedBytes == 0);
     }
 
-    /** A snapshot from a leader or an operator has replaced the history. */
+    /** Called when a snapshot from a leader or an operator has replaced the history. */
     public synchronized void onReplaced() {
         coveredBytes = appendedBytes;
         rolledZxid = 0;
-        owed &= !isLarge();
+        pending &= !isLarge();
         onFinished(true);
     }
 
-    /** A snapshot that this schedule has asked for has ended. One that was not written is retried, also if the log does not grow. */
+    /** Called when a requested snapshot has finished. A failed snapshot is retried, even if the log does not grow. */
     public synchronized void onFinished(boolean written) {
         failed = !written;
         unsaved |= failed;
@@ -195,7 +207,7 @@ public final class SnapshotSchedule {
     /**
      * Reports the files that the next start needs. Call after each change.
      *
-     * @param logs the number of logs among them
+     * @param logs the number of needed logs
      * @param snapshotZxid a snapshot is urgent as soon as the tree has reached this zxid; or {@link #NO_SNAPSHOT}
      * @param missing whether one of the files has vanished
      */
@@ -211,30 +223,30 @@ public final class SnapshotSchedule {
 
     /** Ends the delay after a failed snapshot. */
     public synchronized void retryNow() {
-        owed |= failed;
+        pending |= failed;
         failed = false;
         retryAtMs = UNSET;
-        takeIfOwed();
+        takeIfPending();
     }
 
-    /** Whether a snapshot is in progress or about to begin, if one is needed. Otherwise a leader or a retry must come first. */
+    /** True if a needed snapshot can start now or is in progress. False while the schedule waits for a leader or for a retry. */
     public synchronized boolean canProgress() {
         return agreed && !failed;
     }
 
-    /** The tree has reached that zxid. Call after recovery, and whenever the tree has changed. */
+    /** Reports the last zxid that the tree has applied. Call after recovery, and whenever the tree has changed. */
     public synchronized void onApplied(long zxid) {
         appliedZxid = zxid;
-        takeIfOwed();
+        takeIfPending();
     }
 
-    /** The tree shows only committed transactions. Call whenever that is so: it costs nothing when nothing is owed. */
+    /** Reports that the tree contains only committed transactions. Call whenever that is true: the call is cheap if no snapshot is pending. */
     public synchronized void onAgreed() {
         agreed = true;
-        takeIfOwed();
+        takeIfPending();
     }
 
-    /** The leader is lost, or the server stops. */
+    /** Called when the server loses its leader or stops. */
     public synchronized void onAgreementLost() {
         agreed = false;
         rolledZxid = 0; // The next leader may truncate the log.
@@ -259,24 +271,30 @@ public final class SnapshotSchedule {
         } else if (nowMs >= retryAtMs) {
             failed = false;
             retryAtMs = UNSET;
-            owed = true;
+            pending = true;
         }
         if (agreed && !settled) {
             settledAtMs = Math.min(settledAtMs, nowMs + upperHalf(options.settleMs, shareDraw));
             settled = nowMs >= settledAtMs;
         }
-        takeIfOwed();
+        takeIfPending();
     }
 
-    /** The files' request lasts until a snapshot has met it. Repeating it meanwhile makes the snapshot in progress run at full speed. */
-    private void takeIfOwed() {
-        boolean filesWantOne = wantedZxid != NO_SNAPSHOT && appliedZxid >= wantedZxid;
-        if ((owed && mayTake()) || (filesWantOne && canProgress())) {
+    /**
+     * Starts a pending snapshot if possible. A request from {@link #onNeededFiles} is repeated until a snapshot satisfies it, which makes
+     * the snapshot in progress run at full speed.
+     */
+    private void takeIfPending() {
+        boolean filesNeedSnapshot = wantedZxid != NO_SNAPSHOT && appliedZxid >= wantedZxid;
+        if ((pending && mayTake()) || (filesNeedSnapshot && canProgress())) {
             tryTake();
         }
     }
 
-    /** A log as long as the snapshot ends the wait: a server that keeps losing its leader must still take snapshots. */
+    /**
+     * True if a snapshot may start now. A large snapshot stops waiting once the log is as large as the snapshot, because a server that keeps
+     * losing its leader must still take snapshots.
+     */
     private boolean mayTake() {
         return agreed
                 && appliedZxid >= rolledZxid
@@ -284,10 +302,10 @@ public final class SnapshotSchedule {
     }
 
     private boolean tryTake() {
-        if (!take.getAsBoolean()) {
+        if (!requestSnapshot.getAsBoolean()) {
             return false;
         }
-        owed = false;
+        pending = false;
         demanded = false;
         unsaved = false;
         coveredBytes = appendedBytes;
@@ -295,7 +313,7 @@ public final class SnapshotSchedule {
         return true;
     }
 
-    /** Whether the log has reached a limit, given what was written since it last did. If so, call {@link #tryEndFile} and then {@link #onRolled}. */
+    /** True if the records and bytes since the last roll have reached a limit. If so, call {@link #tryEndFile} and then {@link #onRolled}. */
     public synchronized boolean isDue(long records, long bytes) {
         unsaved = true;
         early = !exceedsSetLimit(2 * records, 2 * bytes) && !(exceeds(2 * records, 2 * bytes) && reachesShare(2));
@@ -304,8 +322,8 @@ public final class SnapshotSchedule {
     }
 
     /**
-     * Returns whether the current log file is to end after that zxid. Otherwise it grows until a later snapshot. One of the kept logs stays free for a
-     * restart, unless the snapshot is small and can begin now.
+     * Returns true if the current log file should end after that zxid. Otherwise the file grows until a later snapshot. One of the
+     * {@link #LOGS_KEPT} logs is reserved for a restart, unless the snapshot is small and can begin now.
      */
     public synchronized boolean tryEndFile(long lastZxid) {
         int logsMax = agreed && !failed && !isLarge() ? LOGS_KEPT : LOGS_KEPT - 1;
@@ -320,22 +338,26 @@ public final class SnapshotSchedule {
         return demanded || reachesShare(1);
     }
 
-    /** The log counts toward its next limit from here on, in a new file or in the same. */
+    /** Restarts the count toward the next limit, whether or not a new file begins. Starts a snapshot if one is due. */
     public synchronized void onRolled() {
         draw();
         if (!isSnapshotDue()) {
             return;
         }
-        // Not only with the next batch, which waits for a new file: the snapshot would set out in a hurry.
+        // Set this now, because the next batch first waits for a new file. Until then, the snapshot would run
+        // unthrottled.
         early = true;
         if (!mayTake()) {
-            owed = true;
+            pending = true;
         } else if (!tryTake() && demanded) {
             LOG.warn("Too busy to snap, skipping");
         }
     }
 
-    /** Whether a snapshot should give way: there are writes, the next one is far, and no leader or end waits for the files. */
+    /**
+     * True if a snapshot should be throttled in favor of the log. That requires that there are writes, that the next snapshot is far off,
+     * and that no new leader or shutdown is waiting for the files.
+     */
     public synchronized boolean hasTime() {
         return agreed && early;
     }
@@ -348,7 +370,7 @@ public final class SnapshotSchedule {
         return appendedBytes - coveredBytes;
     }
 
-    /** Whether {@code factor} times the log since the last snapshot is worth a snapshot. */
+    /** True if the log since the last snapshot, multiplied by {@code factor}, is large enough to justify a snapshot. */
     private boolean reachesShare(int factor) {
         double share = SHARE_MIN + shareDraw * (SHARE_MAX - SHARE_MIN);
         return factor * uncoveredBytes() >= (long) (share * (double) snapshotBytes);
