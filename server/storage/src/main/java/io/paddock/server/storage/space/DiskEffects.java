@@ -2,21 +2,24 @@ package io.paddock.server.storage.space;
 
 import io.paddock.server.space.DiskLevel;
 
-/** What {@link DiskPolicy} asks of its server. All but {@link #publish} end in a later {@link DiskEvent}, which may be {@code FAILED}. */
+/**
+ * The actions that {@link DiskPolicy} requests from its server. Each action except {@link #publish} results in a later {@link DiskEvent},
+ * which may be {@code FAILED}.
+ */
 public interface DiskEffects {
 
     /** Gives the replica its disk level and its limit on uncommitted transactions. The replica then calls {@link DiskSpace#onTreeSize}. */
     void publish(DiskLevel level, long uncommittedBytes);
 
-    /** Purges all but that many verified snapshots and their logs, or nothing if {@code keep} is 0. Ends in {@code Purged}. */
+    /** Purges all but that many verified snapshots and their logs, or nothing if {@code keep} is 0. Results in {@code Purged}. */
     void purge(int keep);
 
-    /** Closes the log file now. Ends in {@code LOG_APPLIED}, if the replica ever applies the file's last transaction. */
+    /** Closes the log file now. Results in {@code LOG_APPLIED}, if the replica ever applies the file's last transaction. */
     void endLogFile();
 
-    /** Takes a snapshot, if clients may read the tree. Ends in {@code SNAPSHOT_WRITTEN}. */
+    /** Takes a snapshot, if clients may read the tree. Results in {@code SNAPSHOT_WRITTEN}. */
     void takeSnapshot();
 
-    /** Calls {@link DiskSpace#growReserveFiles}. Ends in {@code RESERVE_FILES_GROWN}. */
+    /** Calls {@link DiskSpace#growReserveFiles}. Results in {@code RESERVE_FILES_GROWN}. */
     void growReserveFiles();
 }

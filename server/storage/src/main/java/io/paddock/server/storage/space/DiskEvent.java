@@ -2,13 +2,13 @@ package io.paddock.server.storage.space;
 
 import io.paddock.server.storage.recovery.Retention;
 
-/** What other threads report to {@link DiskPolicy}. */
+/** An event that another thread reports to {@link DiskPolicy}. */
 public sealed interface DiskEvent {
 
-    /** A purge has ended, and has left these files. */
+    /** A purge has finished. {@code files} describes the remaining files. */
     record Purged(boolean removedFiles, Retention.Inventory files) implements DiskEvent {}
 
-    /** A learner had no space for its leader's {@code what}: "transactions" or "snapshot". */
+    /** A learner had no disk space for data from its leader. {@code what} is "transactions" or "snapshot". */
     record Refused(DiskSpace.FileSystem full, String what) implements DiskEvent {}
 
     /** The other results of {@link DiskEffects}. */

@@ -5,9 +5,9 @@ import io.paddock.server.space.DiskLevel;
 /**
  * The amounts of free space at which a server acts on one file system.
  *
- * @param marginBytes covers the writes in flight while a new level takes effect, and the log's preallocation
+ * @param marginBytes a safety margin for the log's preallocation, and for the writes in flight while a new level takes effect
  * @param floorBytes below this, only deletes are accepted; 0 on a file system without the log
- * @param reserveBytes below this, growth is refused
+ * @param reserveBytes below this, writes that grow the tree are refused
  * @param warnBytes below this, the server warns and purges early
  */
 public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long warnBytes) {
@@ -15,7 +15,7 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
     /** The value of diskReserveBytes that disables the reserve. */
     public static final long NO_RESERVE = -1;
 
-    /** Twice the most that a leader has proposed and not committed. */
+    /** Twice the maximum size of a leader's uncommitted proposals. */
     private static final long MARGIN_BYTES_MAX = 32 << 20;
 
     private static final long MARGIN_BYTES_MIN = 64 << 10;
@@ -24,8 +24,8 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
      * Derives the limits.
      *
      * @param configured the value of diskReserveBytes
-     * @param snapshotBytes what snapshots need on this file system
-     * @param deleteBytes what the deletes of the whole tree need on it; 0 if it does not hold the log
+     * @param snapshotBytes the space that snapshots need on this file system
+     * @param deleteBytes the log space for deleting the whole tree; 0 if this file system does not hold the log
      */
     public static DiskLimits of(long configured, long totalBytes, long snapshotBytes, long deleteBytes) {
         long margin = Math.min(MARGIN_BYTES_MAX, totalBytes / 12);
@@ -41,8 +41,8 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
     /**
      * Returns the next level. A level improves only with half a margin to spare, so that it does not flap.
      *
-     * @param freeBytes compared with the reserve
-     * @param logBytes the part of it that the log can use; compared with the floor
+     * @param freeBytes the free space, which is compared with the reserve
+     * @param logBytes the part of the free space that the log can use, which is compared with the floor
      */
     DiskLevel level(DiskLevel current, long freeBytes, long logBytes) {
         long spare = marginBytes / 2;

@@ -10,13 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the free disk space, gives the replica its level, and logs the changes.
+ * Measures the free disk space, publishes the disk level to the replica, and logs level changes.
  *
- * <p>A timer alone could not keep up with a client that fills a small disk in a fraction of a second. So the policy measures between two batches of
- * the log, whenever the log has taken a part of the remaining space, and the leader keeps fewer writes in flight as the space shrinks.
+ * <p>A timer alone could not keep up with a client that fills a small disk in a fraction of a second. So the policy measures between two batches
+ * whenever the log has used a fraction of the remaining space. The leader also keeps fewer writes in flight as the space shrinks.
  *
- * <p>Backpressure is better than an error. So before the level gets worse, the policy holds the log while {@link SpaceReclaimer} frees space.
- * One hold is short, and a busy machine may need many times as long. So near the reserve, each further stride of the log waits again.
+ * <p>Backpressure is better than an error. So before the level gets worse, the policy pauses the log while {@link SpaceReclaimer} frees
+ * space. Such a pause is called a hold. One hold is short, and a busy machine may need much longer. So near the reserve, the log is held
+ * again each time it has grown by a fixed amount.
  *
  * <p>Owned by the log thread, except where a method says otherwise.
  */
@@ -31,7 +32,7 @@ public final class DiskPolicy {
     private static final long STRIDE_BYTES_MIN = 32 << 10;
     private static final long STRIDE_BYTES_MAX = 4 << 20;
 
-    /** The first run may have made its decision before the last batches. */
+    /** The reclaimer's first run may have made its decision before the last batches were logged, so a hold allows a second run. */
     private static final int RUNS_PER_HOLD = 2;
 
     private final DiskSpace space;
@@ -45,7 +46,7 @@ public final class DiskPolicy {
     private long checkedMs;
     private long nextCheckBytes;
 
-    /** The runs of the reclaimer that the present hold has asked for; 0 without a hold. */
+    /** The number of reclaimer runs that the current hold has requested; 0 if the log is not held. */
     private int heldRuns;
 
     private long heldAtBytes;
@@ -58,7 +59,7 @@ public final class DiskPolicy {
      * Creates the policy.
      *
      * @param retain {@code autopurge.snapRetainCount}, or 0 if purging is not allowed
-     * @param tickMs bounds a hold, well below the time after which a leader with a slow disk resigns
+     * @param tickMs limits a hold to well below the time after which a leader with a slow disk resigns
      * @param serves whether the tree holds only committed transactions, so that a snapshot may be taken
      */
     public DiskPolicy(DiskSpace space, int retain, long tickMs, BooleanSupplier serves, DiskEffects effects) {
@@ -72,7 +73,7 @@ public final class DiskPolicy {
                         + " it again, or enlarge the disk";
     }
 
-    /** As of the last check. Any thread. */
+    /** Returns the usage at the last check. Any thread may call this. */
     public DiskUsage usage() {
         return usage;
     }
@@ -148,7 +149,10 @@ public final class DiskPolicy {
         return Math.min(holdsLog() ? holdEndMs : checkedMs + IDLE_MS, reclaimer.nextStepMs());
     }
 
-    /** The budget follows every measurement, also while the level is withheld: a learner accepts transactions during a hold. */
+    /**
+     * Measures the disks. Updates the budget even while the new level is not published yet, because a learner accepts transactions during a
+     * hold.
+     */
     private DiskUsage measure() {
         long usedBytes = space.budget().usedBytes();
         Volume log = measure(space.log(), usage.log());
@@ -172,7 +176,7 @@ public final class DiskPolicy {
         DiskLevel level =
                 limits.level(before.level(), freeBytes + borrowed, freeBytes - space.promisedBytes(fileSystem));
         if (borrowed > 0 && before.level().isWorseThan(level)) {
-            level = before.level(); // Only the end of the purge shows what was gained.
+            level = before.level(); // The space gained is known only when the purge has finished.
         }
         boolean low = level != DiskLevel.NORMAL || limits.isLow(before.low(), freeBytes + borrowed);
         return new Volume(freeBytes, totalBytes, limits.reserveBytes(), low, level);
@@ -198,7 +202,7 @@ public final class DiskPolicy {
                 freeBytes - limits.reserveBytes(),
                 measured.data().freeBytes() - measured.data().reserveBytes());
         nextCheckBytes = appendedBytes + Math.max(STRIDE_BYTES_MIN, Math.min(STRIDE_BYTES_MAX, aboveReserve / 16));
-        // A snapshot may begin before the writes in flight arrive, so its space is not spare.
+        // A snapshot may begin before the writes in flight arrive, so its space is not available for them.
         long neededBytes = limits.floorBytes() + (space.isShared() ? space.snapshotBytes() : 0);
         long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - neededBytes);
         space.budget().waitAt(nextCheckBytes + Math.max(0, spareBytes / 4));

@@ -11,25 +11,26 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The file systems of the two data directories, and what the present tree needs on them. It keeps snapshots from taking the log's space.
+ * The file systems of the two data directories, and the space that the current tree needs on them. Prevents snapshots from using up the
+ * log's space.
  *
  * <p>Any thread may use it. Each volatile field has one writer at a time.
  */
 public final class DiskSpace implements SnapshotGuard {
 
-    /** A start or an epoch change needs this much, with some hundred sessions to spare. */
+    /** The space that a start or an epoch change needs, plus enough for a few hundred sessions. */
     static final long MINIMUM_BYTES = 32 << 10;
 
-    /** A server never uses this much, so that it can start again. The extra half covers partly used blocks. */
+    /** The space that a server always leaves free, so that it can restart. The extra half covers partly used blocks. */
     static final long RESTART_BYTES = MINIMUM_BYTES + MINIMUM_BYTES / 2;
 
-    /** The reserve file on a disk with plenty of space. */
+    /** The size of the reserve file on a disk with plenty of space. */
     private static final long SMALL_FILE_BYTES = 1 << 20;
 
     /** With less free space than this above the reserve, the reserve file grows to a whole margin. */
     private static final long PLENTY_BYTES = 1 << 30;
 
-    /** One file system, seen through a data directory. */
+    /** The file system that holds a data directory. */
     public record FileSystem(Path directory, ReserveFile reserveFile) {}
 
     private final Disk disk;
@@ -48,10 +49,11 @@ public final class DiskSpace implements SnapshotGuard {
 
     private volatile long newestSnapshotBytes;
 
-    /** Whether snapshots are followed by a purge at once, and so may borrow the space of the deletes. */
+    /** True if a purge follows each snapshot at once. The snapshot may then borrow the space that is reserved for deletes. */
     private volatile boolean compacting;
 
-    // The snapshot that is being written. During a compaction, its written bytes count until the purge is over.
+    // The sizes of the snapshot that is being written. During a compaction, its written bytes count until the purge is
+    // over.
     private volatile long expectedBytes;
     private volatile long writtenBytes;
     private long uncompressedBytes;
@@ -79,7 +81,7 @@ public final class DiskSpace implements SnapshotGuard {
         return budget;
     }
 
-    /** What a snapshot could take at most. The transactions that are queued for the log come first. */
+    /** Returns the maximum space for a snapshot. Transactions that are queued for the log have priority. */
     long availableForSnapshot() {
         return data.reserveFile.availableBytes() - (isShared() ? budget.queuedBytes() : 0);
     }
@@ -123,7 +125,7 @@ public final class DiskSpace implements SnapshotGuard {
         tree = size;
     }
 
-    /** The expected size of a snapshot file of the present tree. */
+    /** Returns the expected size of a snapshot file of the current tree. */
     long snapshotBytes() {
         return fileBytesOf(tree.snapshotBytes());
     }
@@ -135,7 +137,8 @@ public final class DiskSpace implements SnapshotGuard {
     DiskLimits limits(FileSystem fileSystem) {
         long snapshot = fileSystem.equals(data) ? snapshotBytes() : 0;
         if (!isShared()) {
-            // The next snapshot must fit beside this one. On a shared file system, the purged log makes that space.
+            // The next snapshot must fit in addition to this one. On a shared file system, purging the log frees that
+            // space.
             snapshot += Math.max(0, snapshot - newestSnapshotBytes);
         }
         return DiskLimits.of(
@@ -154,22 +157,22 @@ public final class DiskSpace implements SnapshotGuard {
         return !enforced || tree.snapshotBytes() + snapshotBytes() < availableForSnapshot() - RESTART_BYTES;
     }
 
-    /** Space that a snapshot in progress has taken out of the reserve, which is meant for it. */
+    /** Returns the space that the snapshot in progress has used. It is taken from the reserve, which includes space for a snapshot. */
     long borrowedBytes(FileSystem fileSystem) {
         return fileSystem.equals(data) ? writtenBytes : 0;
     }
 
-    /** Space that a snapshot in progress is still going to take. */
+    /** Returns the space that the snapshot in progress is still expected to use. */
     long promisedBytes(FileSystem fileSystem) {
         return fileSystem.equals(data) ? Math.max(0, expectedBytes - writtenBytes) : 0;
     }
 
-    /** A learner leaves this much unused by its log, so that it can take a snapshot of a smaller tree later. */
+    /** Returns the space that a learner's log must leave free, so that the learner can later receive a snapshot of a smaller tree. */
     long rejoinBytes() {
         return RESTART_BYTES + Math.max(0, log.reserveFile.peakBytes() - MINIMUM_BYTES) / 2;
     }
 
-    /** Makes space for the lock file, an epoch file or the like. */
+    /** Frees space for a small file, such as the lock file or an epoch file. */
     public void releaseForSmallFiles() {
         fileSystems().forEach(fileSystem -> fileSystem.reserveFile.releaseFor(MINIMUM_BYTES));
     }

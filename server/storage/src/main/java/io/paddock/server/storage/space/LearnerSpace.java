@@ -12,9 +12,9 @@ import java.io.InputStream;
 import java.util.function.Consumer;
 
 /**
- * Keeps a follower or observer from accepting more than its disk holds. The ensemble continues while a quorum has
- * space, and a failed write would end this process. So the learner drops the connection to its leader instead, and
- * keeps trying until the missing transactions or a snapshot fit.
+ * Keeps a follower or observer from accepting more data than fits on its disk. A failed write would terminate this process, although the
+ * ensemble continues while a quorum has space. So the learner drops the connection to its leader instead, and retries until the missing
+ * transactions or a snapshot fit.
  *
  * <p>Owned by the replica thread. Snapshots are received on other threads.
  */
@@ -26,16 +26,19 @@ public final class LearnerSpace {
     private final DiskPolicy policy;
     private final Consumer<DiskEvent> events;
 
-    /** The file of a received snapshot, while it may still have to be written to the log's file system. */
+    /** The file size of a received snapshot that may still have to be written to the log's file system. */
     private volatile long snapshotBytes;
 
-    /** A draft of that file may be unfinished or have failed. So its space is certain to be measured only when the history has been replaced. */
+    /**
+     * True if the received snapshot may have a draft file. The draft may be unfinished or have failed, so the measured free space reliably
+     * includes the snapshot only after the history has been replaced.
+     */
     private volatile boolean hasDraft;
 
-    /** Received and not yet given to the log, as during a truncation. */
+    /** The bytes that were received but not yet passed to the log, for example during a truncation. */
     private long heldBytes;
 
-    /** Any thread may call {@code events}, which delivers to the policy. */
+    /** {@code events} delivers events to the policy, and must be thread-safe. */
     public LearnerSpace(DiskSpace space, DiskPolicy policy, Consumer<DiskEvent> events) {
         this.space = space;
         this.policy = policy;
@@ -65,19 +68,19 @@ public final class LearnerSpace {
         heldBytes = 0;
     }
 
-    /** Any thread. */
+    /** See {@link DiskSpace#spoolFits}. Any thread may call this. */
     public boolean spoolFits() {
         return space.spoolFits();
     }
 
-    /** A new connection to a leader begins. */
+    /** Called when a new connection to a leader begins. */
     public void onConnected() {
         snapshotBytes = 0;
         heldBytes = 0;
     }
 
     /**
-     * Wraps an intake so that it aborts the transfer of a snapshot that does not fit beside the present files.
+     * Wraps an intake so that it aborts the transfer of a snapshot that does not fit in addition to the existing files.
      *
      * @param spools whether the intake stores the snapshot uncompressed first
      */
@@ -99,7 +102,7 @@ public final class LearnerSpace {
         };
     }
 
-    /** Does not close the stream. */
+    /** Aborts the transfer when the snapshot exceeds the available space. Does not close the underlying stream. */
     private final class Limited extends FilterInputStream {
         private final ReserveFile reserveFile = space.data().reserveFile();
         private final long limitBytes = space.availableForSnapshot() - DiskSpace.RESTART_BYTES;

@@ -14,7 +14,7 @@ public final class LogBudget implements LogLimit {
 
     private final AtomicLong acceptedBytes = new AtomicLong();
 
-    /** Snapshots and preallocation. */
+    /** The bytes used for snapshots and preallocation. */
     private final AtomicLong otherBytes = new AtomicLong();
 
     private volatile long loggedBytes;
@@ -23,10 +23,10 @@ public final class LogBudget implements LogLimit {
     private volatile long fullAtBytes = Long.MAX_VALUE;
 
     private volatile long waitAtBytes = Long.MAX_VALUE;
-    /** What the last transaction that did not fit would have needed, or 0. */
+    /** The space that the last refused transaction needed, or 0. */
     private volatile long refusedBytes;
 
-    /** Any remaining space beyond this is slack. */
+    /** Any remaining space above this amount counts as slack for {@link #hasSlack}. */
     private volatile long neededBytes = Long.MAX_VALUE;
 
     /** Call for every transaction that goes to the log, in any role. */
@@ -42,7 +42,7 @@ public final class LogBudget implements LogLimit {
         otherBytes.addAndGet(bytes);
     }
 
-    /** Read this before a measurement. A write in between then counts twice instead of never. */
+    /** Returns the bytes written so far. Call before a measurement, so that a concurrent write is counted twice instead of not at all. */
     long usedBytes() {
         return loggedBytes + otherBytes.get();
     }
@@ -66,7 +66,7 @@ public final class LogBudget implements LogLimit {
         return remainingBytes() > neededBytes;
     }
 
-    /** Accepted and not yet written. */
+    /** Returns the bytes that were accepted but not yet written. */
     public long queuedBytes() {
         return Math.max(0, acceptedBytes.get() - loggedBytes);
     }
@@ -75,7 +75,7 @@ public final class LogBudget implements LogLimit {
         return fullAtBytes - acceptedBytes.get() - otherBytes.get();
     }
 
-    /** Whether a transaction did not fit since the last call, and still would not. */
+    /** True if a transaction was refused since the last call, and still would not fit. */
     boolean takeExhausted() {
         long bytes = refusedBytes;
         refusedBytes = 0;

@@ -2,7 +2,7 @@ package io.paddock.server.storage.space;
 
 import io.paddock.server.storage.log.TxnLogListener;
 
-/** Gives the log the space of the reserve file, and knows which log file a purge must leave. Owned by the log thread. */
+/** Releases space from the reserve file for the log, and tracks the open log file, which a purge must not delete. Owned by the log thread. */
 public class LogSpace implements TxnLogListener {
 
     private final DiskSpace space;
@@ -24,7 +24,7 @@ public class LogSpace implements TxnLogListener {
         openLog = -1;
     }
 
-    /** Whether the log file with that zxid in its name will never be written again. Any thread. */
+    /** True if the log file with that zxid in its name will never be written again. Any thread may call this. */
     public boolean isClosed(long logZxid) {
         return logZxid != openLog;
     }

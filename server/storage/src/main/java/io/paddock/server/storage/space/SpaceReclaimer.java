@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees disk space when it is low. A run purges, and then compacts if that gains enough: it ends the log file, takes a snapshot and purges again.
- * Where purging is not allowed it only takes the snapshot, so that {@code zkCleanup.sh} has something to remove.
+ * Frees disk space when it is low. A run first purges. It then compacts if that frees enough space: it closes the log file, takes a snapshot
+ * and purges again. If purging is not allowed, it only takes the snapshot, so that {@code zkCleanup.sh} has something to remove.
  *
  * <p>It keeps fewer snapshots than {@code autopurge.snapRetainCount} only while writes are about to be refused, and after the deletes that end
  * such a shortage.
@@ -29,16 +29,24 @@ final class SpaceReclaimer {
     private static final long COMMIT_WAIT_MS = 200;
     private static final long UNSET = Long.MIN_VALUE;
 
-    /** More than a new log file preallocates, so that compactions without a purge do not cause each other. */
+    /**
+     * The minimum gain of a compaction without a purge. It exceeds a new log file's preallocation, so that one compaction does not trigger
+     * the next.
+     */
     private static final long UNPURGED_GAIN_MIN = 512 << 10;
 
     /** The steps of a run, in order. Each waits for the result of one effect. */
     private enum Phase {
         IDLE,
-        /** A disk that is only low may be so because of other programs. Then a purge would erase the history and gain little. */
+        /**
+         * Lists the files first, because other programs may be the cause of low space. A purge would then erase the history and gain little.
+         */
         INVENTORY,
         PURGE,
-        /** The ended log file can go only if the snapshot holds its last transaction, which may not be committed yet. */
+        /**
+         * Waits for the last transaction of the closed log to be committed. The log can be purged only if the snapshot contains that
+         * transaction.
+         */
         COMMIT,
         SNAPSHOT,
         SECOND_PURGE,
@@ -53,13 +61,13 @@ final class SpaceReclaimer {
     private Phase phase = Phase.IDLE;
     private long appendedBytes;
 
-    /** Whether this server could not take what its leader sent. */
+    /** True if this server had no space for data from its leader. */
     private boolean starved;
 
     /** The snapshot size when growth was last refused, or at the last compaction since then. */
     private long shortageSnapshotBytes;
 
-    // As of the start of the last run.
+    // The state at the start of the last run.
     private long requestedMs = Long.MIN_VALUE;
     private long requestedBytes;
     private long requestedSnapshotBytes;
@@ -68,7 +76,7 @@ final class SpaceReclaimer {
     /** The value of {@link #appendedBytes} when the last successful compaction began. */
     private long freedAtBytes;
 
-    // The present purge.
+    // The current purge.
     private int keep;
     private boolean keepsOne;
 
@@ -91,7 +99,7 @@ final class SpaceReclaimer {
         return phase != Phase.IDLE;
     }
 
-    /** Whether the present run is likely to free space: the log has grown by more than a snapshot since the last compaction. */
+    /** Whether the current run is likely to free space: the log has grown by more than a snapshot since the last compaction. */
     boolean promisesSpace() {
         return retain > 0
                 && isRunning()
@@ -105,7 +113,7 @@ final class SpaceReclaimer {
 
     void step(long nowMs, long nowAppendedBytes) {
         appendedBytes = nowAppendedBytes;
-        if (commitDeadlineMs == UNSET) { // Only now, because ending the log file takes time.
+        if (commitDeadlineMs == UNSET) { // Start the wait only now, because closing the log takes time.
             commitDeadlineMs = nowMs + COMMIT_WAIT_MS;
         }
         if (nowMs >= nextStepMs()) {
@@ -204,7 +212,7 @@ final class SpaceReclaimer {
         }
         int kept = keep < retain ? keep : Math.min(retain, purged.files().snapshots());
         if (kept > 1 && (keepsOne || mustFree())) {
-            purge(phase, kept / 2); // Each purge reads snapshots, so there are few steps.
+            purge(phase, kept / 2); // Halve the count, because each purge reads snapshots and is slow.
         } else if (phase == Phase.PURGE && isCompactionWorthwhile(purged.files(), nowMs)) {
             phase = Phase.COMMIT;
             keepsOne = hasShrunk();
@@ -261,7 +269,7 @@ final class SpaceReclaimer {
         return gainBytes(files) >= worthBytes && space.snapshotFits(purges);
     }
 
-    /** What a snapshot of the present tree would save, compared with the files that recovery reads now. */
+    /** Returns the space that a snapshot of the current tree would save, compared with the files that recovery reads now. */
     private long gainBytes(Inventory files) {
         long gain = files.snapshotBytes() + files.logBytes() - space.snapshotBytes();
         return !space.isShared() && space.isCritical(space.log()) ? Math.max(gain, files.logBytes()) : gain;

@@ -3,10 +3,10 @@ package io.paddock.server.storage.space;
 import io.paddock.server.tree.Tree;
 
 /**
- * What a tree needs on disk, by estimate.
+ * The estimated disk space that a tree needs.
  *
- * @param snapshotBytes an uncompressed snapshot
- * @param deleteBytes the log records that delete every znode
+ * @param snapshotBytes the size of an uncompressed snapshot
+ * @param deleteBytes the size of the log records that delete every znode
  */
 public record TreeSize(long snapshotBytes, long deleteBytes) {
 
@@ -14,7 +14,10 @@ public record TreeSize(long snapshotBytes, long deleteBytes) {
     private static final long SESSION_BYTES = 12;
     private static final long DELETE_BYTES = 64;
 
-    /** The tree knows only the sum of paths and data. If paths are longer, the deletes make space for an early snapshot before they run out. */
+    /**
+     * The assumed maximum path length, because the tree knows only the total size of paths and data. If paths are longer, the first deletes
+     * shrink the tree enough for an early snapshot before the space runs out.
+     */
     private static final long PATH_BYTES_MAX = 128;
 
     public static TreeSize of(Tree tree) {

@@ -1,10 +1,11 @@
 /**
- * The disk policy: keeps a server running on a disk that fills (docs/internals/space-limits.md).
+ * The disk policy, which keeps a server running when its disk fills up (docs/internals/space-limits.md).
  *
- * <p>{@link DiskPolicy} is a step function. It receives the time and {@link DiskEvent}s, and returns {@link DiskEffects}. It turns the free space
- * into a level, by {@link DiskLimits}, and lets {@link SpaceReclaimer} purge and snapshot early. {@link DiskSpace} measures the file systems through
- * {@code Disk}, and keeps snapshots within them. {@link LogSpace} does that for the log, {@link LearnerSpace} for what a leader sends, and {@link
- * FullDiskStart} for the start. Nothing here starts a thread, reads a clock or waits, so the simulator runs all of it.
+ * <p>{@link DiskPolicy} is a step function. It receives the time and {@link DiskEvent}s, and requests {@link DiskEffects}. It maps the free
+ * space to a level with {@link DiskLimits}, and lets {@link SpaceReclaimer} purge and take snapshots early. {@link DiskSpace} measures the
+ * file systems through {@code Disk}, and limits the space for snapshots. {@link LogSpace} manages the space for the log,
+ * {@link LearnerSpace} for data from a leader, and {@link FullDiskStart} for the server's start. Nothing here starts a thread, reads a clock
+ * or waits, so the simulator runs all of it.
  *
  * <p><b>Owner:</b> the log thread owns {@link DiskPolicy}. <b>Uses:</b> the other storage packages, {@code tree}, {@code space}, {@code zab}.
  * <b>Invariants:</b> Q10 to Q12 of docs/internals/simulation.md.
