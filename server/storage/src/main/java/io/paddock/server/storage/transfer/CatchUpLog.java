@@ -11,10 +11,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Reads the log for learners, and remembers how far each connection has come. So the next part needs no search, and a purge can leave the files that
- * are still to be sent. A connection is forgotten when it has read nothing for {@code keepMs}, so nobody has to report its end.
+ * Reads the log for learners, and remembers each connection's position. So the next part needs no search, and a purge can keep the files
+ * that are still to be sent. A connection is forgotten when it has read nothing for {@code keepMs}, so callers need not report that it has
+ * closed.
  *
- * <p>Any thread, but one at a time for each connection. The searches wait for the disk.
+ * <p>Thread-safe, but only one thread at a time may use a given connection. The searches block on disk I/O.
  */
 public final class CatchUpLog {
 
@@ -23,14 +24,14 @@ public final class CatchUpLog {
     private final long keepMs;
     private final LongSupplier clockMs;
     private final LogIndex index;
-    /** By connection. Guarded by this. */
+    /** The readers by connection ID. Guarded by {@code this}. */
     private final Map<Long, Reader> readers = new HashMap<>();
 
     public CatchUpLog(Disk disk, Path directory, long keepMs, LongSupplier clockMs) {
         this(disk, directory, keepMs, clockMs, new LogIndex());
     }
 
-    /** The same with an index that the writer of the log fills. */
+    /** Like the other constructor, but uses an index that the log's writer maintains. */
     public CatchUpLog(Disk disk, Path directory, long keepMs, LongSupplier clockMs, LogIndex index) {
         this.index = index;
         this.disk = disk;
@@ -40,23 +41,25 @@ public final class CatchUpLog {
     }
 
     /**
-     * Returns all that the learner lacks, or null if that is beyond the limits.
+     * Returns a DIFF with all transactions that the learner lacks, or null if it would exceed the limits.
      *
-     * @param inTime whether the log may be read any further: the learner hears nothing meanwhile
-     * @throws IOException if the log does not give all of it, or not in time
+     * @param inTime returns false when the search must stop, because the learner receives nothing during it
+     * @throws IOException if the log lacks any of the transactions, or the search takes too long
      */
-    public LogDiff tryFindDiff(long link, MissingTxnRange lack, LogDiff.Limits limits, BooleanSupplier inTime)
+    public LogDiff tryFindDiff(
+            long connectionId, MissingTxnRange missing, LogDiff.Limits limits, BooleanSupplier inTime)
             throws IOException {
-        return LogDiff.tryFind(reader(link, lack), lack, limits, inTime);
+        return LogDiff.tryFind(reader(connectionId, missing), missing, limits, inTime);
     }
 
     /**
-     * As {@link #tryFindDiff}, but returns as much of the beginning as the limit on the heap allows, and at least one transaction. Returns null if
-     * that would be all, or if the whole lack is beyond one of the other limits.
+     * Like {@link #tryFindDiff}, but returns only the first transactions: as many as the heap limit allows, and at least one. Returns null
+     * if that part would be the whole range, or if the whole range exceeds one of the other limits.
      */
-    public LogPart tryFindPart(long link, MissingTxnRange lack, LogDiff.Limits limits, BooleanSupplier inTime)
+    public LogPart tryFindPart(
+            long connectionId, MissingTxnRange missing, LogDiff.Limits limits, BooleanSupplier inTime)
             throws IOException {
-        return LogPart.tryFind(reader(link, lack), lack, limits, inTime);
+        return LogPart.tryFind(reader(connectionId, missing), missing, limits, inTime);
     }
 
     /** Returns the oldest transaction that a learner may still need, or {@link Long#MAX_VALUE}. */
@@ -68,10 +71,10 @@ public final class CatchUpLog {
                 .orElse(Long.MAX_VALUE);
     }
 
-    private synchronized Reader reader(long link, MissingTxnRange lack) {
+    private synchronized Reader reader(long connectionId, MissingTxnRange missing) {
         forgetIdle();
-        Reader reader = readers.computeIfAbsent(link, first -> new Reader());
-        reader.keepFrom(lack.logged().get(0).first());
+        Reader reader = readers.computeIfAbsent(connectionId, first -> new Reader());
+        reader.keepFrom(missing.logged().get(0).first());
         return reader;
     }
 
@@ -80,7 +83,7 @@ public final class CatchUpLog {
         readers.values().removeIf(reader -> nowMs - reader.usedMs > keepMs);
     }
 
-    /** The position of one connection. A connection ends before its server truncates or replaces the log, so the position stays valid. */
+    /** The position of one connection. A connection closes before its server truncates or replaces the log, so the position stays valid. */
     final class Reader {
 
         private volatile long neededZxid;
@@ -88,8 +91,8 @@ public final class CatchUpLog {
         /** The last record of the last part, or null. */
         private volatile LoggedSpans.Position sent;
 
-        LoggedSpans open(MissingTxnRange lack) throws IOException {
-            return new LoggedSpans(disk, directory, lack.logged(), sent, index);
+        LoggedSpans open(MissingTxnRange missing) throws IOException {
+            return new LoggedSpans(disk, directory, missing.logged(), sent, index);
         }
 
         void keepFrom(long zxid) {

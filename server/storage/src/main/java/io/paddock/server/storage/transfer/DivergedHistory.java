@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the transactions that a leader lacks, before a truncation or the leader's snapshot removes them. This server cannot tell the last
- * proposals of a failed leader from writes that a forced start has given up, so it saves both. No server reads the copies.
+ * Copies the transactions that a leader lacks, before a truncation or the leader's snapshot removes them. This server cannot distinguish the
+ * last proposals of a failed leader from writes that were lost in a forced start, so it saves both. No server reads the copies.
  *
  * <p>Used once, by the log thread.
  */
 final class DivergedHistory {
 
-    /** Most copies are tiny and from ordinary failovers. They must not soon displace the one that matters. */
+    /** Most copies are tiny and come from ordinary failovers. The limit is high, so that they do not quickly displace an important copy. */
     static final int COPIES_MAX = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(DivergedHistory.class);
@@ -41,7 +41,7 @@ final class DivergedHistory {
     private static final Pattern NAME = Pattern.compile("(?:" + Pattern.quote(FileName.UNFINISHED) + ")?"
             + Pattern.quote(PREFIX) + "([0-9]{1,18})-(?:log|snapshot\\..*)");
 
-    /** The synchronization needs the rest of the free space. */
+    /** A copy may use 1/8 of the free space. The sync with the leader needs the rest. */
     private static final int FREE_SPACE_DIVISOR = 8;
 
     private static final int PROGRESS_BYTES = 4 << 20;
@@ -61,7 +61,7 @@ final class DivergedHistory {
         this.afterZxid = afterZxid;
     }
 
-    /** A copy that cannot be written does not keep this server out of its ensemble. */
+    /** Writes the copy. A failure is only logged, so that this server can still join its ensemble. */
     void save() {
         String problem;
         try {
@@ -96,7 +96,7 @@ final class DivergedHistory {
         return byNumber;
     }
 
-    /** Together, the earlier copies may take twice the space of a new one. */
+    /** Deletes the oldest copies, so that the earlier copies use at most twice the space that is allowed for a new copy. */
     private void removeOldest(NavigableMap<Long, List<Path>> earlier) throws IOException {
         long allowedBytes = 2 * (disk.freeBytes(directories.logs()) / FREE_SPACE_DIVISOR);
         int count = 1;
@@ -112,7 +112,7 @@ final class DivergedHistory {
         }
     }
 
-    /** The log before the newest snapshot may have been purged. */
+    /** Copies the newest snapshot if it contains diverged transactions, because the log before it may have been purged. */
     private void copySnapshot(String name) throws IOException {
         List<SnapshotFile> snapshots = SnapshotFile.list(disk, directories.snapshots());
         if (snapshots.isEmpty() || snapshots.get(0).zxid() <= afterZxid) {

@@ -31,8 +31,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Changes this server's files as a leader requests, on the log thread and in the order of the requests. Each change is reported when it is durable. A
- * failure ends the process (hazard H41).
+ * Changes this server's files as a leader requests, on the log thread and in the order of the requests. Each change is reported when it is
+ * durable. A failure terminates the process (hazard H41).
  */
 public final class HistoryKeeper {
 
@@ -69,19 +69,19 @@ public final class HistoryKeeper {
     private final Object lock;
     private final Runnable beforeSmallFile;
 
-    /** Whether the quarantine marker must stay until a leader's snapshot is on disk. A marker for wrong data never goes. */
+    /** Whether the quarantine marker must stay until a leader's snapshot is on disk. A marker for incorrect data is never removed. */
     private boolean quarantined;
-    /** Whether data may be missing, and no marker will say so while a snapshot replaces the files. */
+    /** True if data may be missing, and no quarantine marker would record that while a snapshot replaces the files. */
     private boolean withoutData;
-    /** Whether the leader's snapshot is on disk, so that the marker goes with the next epochs. */
+    /** True if the leader's snapshot is on disk, so that the next write of the epochs removes the quarantine marker. */
     private boolean restored;
 
-    /** Null if nothing tracks them. */
+    /** Null if the needed files are not tracked. */
     private NeededFiles neededFiles;
 
     private long epochAtStart;
 
-    /** Of the tree on disk. */
+    /** The epoch of the recovery that the tree on disk descends from. */
     private long recoveredEpoch;
 
     private JoinedRecovery joined = JoinedRecovery.NONE;
@@ -89,7 +89,7 @@ public final class HistoryKeeper {
     /**
      * Creates the keeper.
      *
-     * @param disk a {@link io.paddock.server.storage.io.ProgressDisk} if the replica must hear of each fsync
+     * @param disk a {@link io.paddock.server.storage.io.ProgressDisk} if the replica must be notified of each fsync
      * @param logs opens the log that continues after a zxid
      * @param lock held while files are removed or replaced, because another thread writes snapshots and purges
      * @param beforeSmallFile makes space for an epoch file or a marker on a full disk
@@ -115,7 +115,7 @@ public final class HistoryKeeper {
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
     }
 
-    /** Reports each truncation and replacement. Call before the log thread starts. */
+    /** Reports each later truncation and replacement to the tracker. Call before the log thread starts. */
     public void reportTo(NeededFiles tracker) {
         neededFiles = tracker;
     }
@@ -125,17 +125,17 @@ public final class HistoryKeeper {
         files.useIndex(index);
     }
 
-    /** Reads what a leader sends in the place of the history. */
+    /** Returns the reader for a leader's snapshot, which will replace the history. */
     public SnapshotIntake intake() throws IOException {
         return SnapshotIntake.drafting(disk, directories.snapshots(), options.snapshots);
     }
 
-    /** The same for a member whose heap does not hold a second tree. */
+    /** Like {@link #intake}, but for a server whose heap cannot hold a second tree. */
     public SnapshotIntake spoolingIntake() throws IOException {
         return SnapshotSpool.intake(disk, directories.snapshots());
     }
 
-    /** Before the log thread starts. */
+    /** Loads the epoch files. Call before the log thread starts. */
     public EpochFiles.Epochs loadEpochs(RecoveredState state) {
         long lastZxid = state.lastZxid();
         recoveredEpoch = RecoveryMark.recoveredEpoch(state.tree());
@@ -161,8 +161,8 @@ public final class HistoryKeeper {
     }
 
     /**
-     * The tree of this member is not what it should be, and the next start must know that. Any thread, as the last thing.
-     * Answers with what is to be told of it.
+     * Records for the next start that this server's tree has diverged. Any thread may call this, as the server's last action. Returns the
+     * message for the operator.
      */
     public String distrust(long zxid, String reason) {
         return declare(
@@ -171,10 +171,10 @@ public final class HistoryKeeper {
                         + " the server quarantines it and syncs from the leader.");
     }
 
-    /** The data of this member are not those of its ensemble, and the next start must know that. As {@link #distrust}. */
+    /** Records for the next start that this server's data differs from its ensemble's. Otherwise like {@link #distrust}. */
     public String disown(Ensemble members, long leader, String reason) {
-        // A leader that is a quorum alone may have started with a new disk. This server may then have the only correct
-        // data.
+        // A leader that forms a quorum by itself may have started with a new disk. This server may then have the only
+        // correct data.
         if (!members.decidesWithout(options.sid) || members.isQuorum(sid -> sid == leader)) {
             return declare(
                     () -> quarantine.declareDisputed(reason),
@@ -201,17 +201,17 @@ public final class HistoryKeeper {
         }
     }
 
-    /** Copies the history after that zxid aside. The log must be at rest. */
-    public void saveDiverged(long afterZxid, Runnable moved) {
+    /** Saves a copy of the history after that zxid. No transactions may be in flight to the log. */
+    public void saveDiverged(long afterZxid, Runnable onProgress) {
         logThread.accept(log -> {
             synchronized (lock) {
-                new DivergedHistory(disk, directories, afterZxid, moved).save();
+                new DivergedHistory(disk, directories, afterZxid, onProgress).save();
             }
             return log;
         });
     }
 
-    public void truncate(long zxid, boolean reload, Consumer<Truncated> answer) {
+    public void truncate(long zxid, boolean reload, Consumer<Truncated> onDone) {
         logThread.accept(log -> {
             log.close();
             Truncated result;
@@ -222,7 +222,7 @@ public final class HistoryKeeper {
                     neededFiles.onTruncated(zxid);
                 }
             }
-            answer.accept(result);
+            onDone.accept(result);
             return logs.apply(result.done ? zxid : log.lastZxid());
         });
     }
@@ -233,7 +233,7 @@ public final class HistoryKeeper {
                 .tree();
     }
 
-    /** Before the log thread starts. */
+    /** Loads the recorded voters. Call before the log thread starts. */
     public RecordedVoters loadVoters(Tree tree) {
         try {
             return new VotersFile(
@@ -254,7 +254,7 @@ public final class HistoryKeeper {
         }
     }
 
-    /** After {@link #loadEpochs}, and before the log thread starts. */
+    /** Returns the recovery that this server has joined. Call after {@link #loadEpochs}, and before the log thread starts. */
     public JoinedRecovery joined() {
         return joined;
     }
@@ -268,7 +268,7 @@ public final class HistoryKeeper {
         });
     }
 
-    /** A file that stayed would apply again to older data that an operator puts back. */
+    /** Deletes the join file once the join is complete. A leftover file would apply again if an operator put older data back. */
     private void endJoinAt(long acceptedEpoch) throws IOException {
         if (!joined.isPendingAt(acceptedEpoch)) {
             joinFile.delete();
@@ -284,14 +284,14 @@ public final class HistoryKeeper {
         });
     }
 
-    public void persistEpochs(long accepted, long current, Runnable answer) {
+    public void persistEpochs(long accepted, long current, Runnable onDone) {
         logThread.accept(log -> {
             beforeSmallFile.run();
             epochs.write(accepted, current);
             if (withoutData && current != epochAtStart) {
                 log.removeRecoveredMark();
             }
-            withoutData &= current == epochAtStart; // It has the whole history of a new epoch.
+            withoutData &= current == epochAtStart; // The server now has the whole history of a new epoch.
             if (restored) {
                 restored = false;
                 quarantine.liftIfRestored();
@@ -299,44 +299,47 @@ public final class HistoryKeeper {
             if (joined.recovery().exists()) {
                 endJoinAt(accepted);
             }
-            answer.run();
+            onDone.run();
             return log;
         });
     }
 
     /**
-     * Puts that tree in the place of everything. To be called by its owner.
+     * Replaces the whole history with this tree. Must be called by the thread that owns the tree.
      *
      * @param draft the file that {@link #intake} may have written for this tree
-     * @param moved called now and then while it is written
+     * @param onProgress called periodically while the snapshot is written
      */
-    public void replace(Tree received, Supplier<Path> draft, Runnable moved, long zxid, Runnable answer) {
+    public void replace(Tree received, Supplier<Path> draft, Runnable onProgress, long zxid, Runnable onDone) {
         TreeCapture capture = received.capture();
         long itsRecovery = RecoveryMark.recoveredEpoch(received);
         logThread.accept(log -> {
             log.close();
-            replace(capture, itsRecovery, draft, moved, zxid);
-            answer.run();
+            replace(capture, itsRecovery, draft, onProgress, zxid);
+            onDone.run();
             return logs.apply(zxid);
         });
     }
 
-    /** The same with the tree of a spool, which is answered. If it cannot be made, no file has been changed. */
-    public void replace(SnapshotSpool spool, Runnable moved, long zxid, Consumer<Tree> answer) {
+    /**
+     * Replaces the whole history with the tree in a spool, and passes that tree to {@code onDone}. If the tree cannot be loaded, no file is
+     * changed.
+     */
+    public void replace(SnapshotSpool spool, Runnable onProgress, long zxid, Consumer<Tree> onDone) {
         logThread.accept(log -> {
             log.close();
             Tree tree;
-            synchronized (lock) { // A snapshot that is being written still has the former tree.
-                tree = spool.load(moved);
+            synchronized (lock) { // A snapshot in progress still references the former tree.
+                tree = spool.load(onProgress);
             }
-            replace(tree.capture(), RecoveryMark.recoveredEpoch(tree), ReceivedSnapshot.NO_DRAFT, moved, zxid);
-            answer.accept(tree);
+            replace(tree.capture(), RecoveryMark.recoveredEpoch(tree), ReceivedSnapshot.NO_DRAFT, onProgress, zxid);
+            onDone.accept(tree);
             return logs.apply(zxid);
         });
     }
 
     /** Closes the capture. */
-    private void replace(TreeCapture capture, long itsRecovery, Supplier<Path> draft, Runnable moved, long zxid)
+    private void replace(TreeCapture capture, long itsRecovery, Supplier<Path> draft, Runnable onProgress, long zxid)
             throws IOException {
         if (itsRecovery < recoveredEpoch) {
             capture.close();
@@ -347,19 +350,19 @@ public final class HistoryKeeper {
                     null);
         }
         if (withoutData && zxid != 0) {
-            // What is there if the power fails now is no proof of what was there before.
+            // After a power failure during the replacement, the files would not show that data was missing before.
             quarantine.declare("it started without data, and its first sync from the leader did not finish");
             quarantined = true;
         }
         withoutData = false;
         Path drafted = draft.get();
-        moved.run();
+        onProgress.run();
         try (capture) {
             synchronized (lock) {
                 if (itsRecovery > recoveredEpoch) {
-                    files.supersede(capture, drafted, options.snapshots, moved);
+                    files.supersede(capture, drafted, options.snapshots, onProgress);
                 } else {
-                    files.replace(capture, drafted, options.snapshots, moved);
+                    files.replace(capture, drafted, options.snapshots, onProgress);
                 }
                 if (neededFiles != null) {
                     neededFiles.onReplaced(capture.zxid());

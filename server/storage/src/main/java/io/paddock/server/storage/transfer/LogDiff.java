@@ -35,33 +35,33 @@ public final class LogDiff {
         void send(QuorumPacket packet) throws IOException;
     }
 
-    /** The heads of a PROPOSAL and of a COMMIT. */
+    /** The size of the headers of a PROPOSAL and a COMMIT. */
     private static final int SENT_BYTES = 40;
 
     private final CatchUpLog.Reader reader;
     private final LoggedSpans logged;
-    private final MissingTxnRange lack;
+    private final MissingTxnRange missing;
 
-    private LogDiff(CatchUpLog.Reader reader, LoggedSpans logged, MissingTxnRange lack) {
+    private LogDiff(CatchUpLog.Reader reader, LoggedSpans logged, MissingTxnRange missing) {
         this.reader = reader;
         this.logged = logged;
-        this.lack = lack;
+        this.missing = missing;
     }
 
     /** See {@link CatchUpLog#tryFindDiff}. */
-    static LogDiff tryFind(CatchUpLog.Reader reader, MissingTxnRange lack, Limits limits, BooleanSupplier inTime)
+    static LogDiff tryFind(CatchUpLog.Reader reader, MissingTxnRange missing, Limits limits, BooleanSupplier inTime)
             throws IOException {
-        long count = lack.count();
+        long count = missing.count();
         long sentBytes = count * SENT_BYTES;
         long heapBytes = count * TxnFootprint.KEPT_BYTES;
-        for (Proposal newer : lack.newer()) {
+        for (Proposal newer : missing.newer()) {
             sentBytes += newer.bytes();
             heapBytes += TxnFootprint.decoded(ByteBuffer.wrap(newer.payload()));
         }
         if (!limits.allow(sentBytes, heapBytes)) {
             return null;
         }
-        try (LoggedSpans logged = reader.open(lack)) {
+        try (LoggedSpans logged = reader.open(missing)) {
             if (logged.firstFileBytes() > limits.fileBytes()) {
                 return null;
             }
@@ -69,13 +69,15 @@ public final class LogDiff {
                 sentBytes += logged.payloadBytes();
                 heapBytes += TxnFootprint.decoded(logged.payloadInPlace());
             }
-            return limits.allow(sentBytes, heapBytes) ? new LogDiff(reader, logged, lack) : null;
+            return limits.allow(sentBytes, heapBytes) ? new LogDiff(reader, logged, missing) : null;
         }
     }
 
-    /** Throws also if the log has lost some of it meanwhile; what was sent is a true beginning then. */
+    /**
+     * Sends the DIFF. Also throws if transactions have vanished from the log since the check. The learner has then received a valid prefix.
+     */
     public void sendTo(Sink sink) throws IOException {
-        sink.send(QuorumPacket.of(PacketType.DIFF, lack.end()));
+        sink.send(QuorumPacket.of(PacketType.DIFF, missing.end()));
         try (logged) {
             logged.rewind();
             while (logged.next(() -> true)) {
@@ -83,7 +85,7 @@ public final class LogDiff {
                 send(logged.zxid(), logged.payload(), sink);
             }
         }
-        for (Proposal newer : lack.newer()) {
+        for (Proposal newer : missing.newer()) {
             send(newer.zxid(), newer.payload(), sink);
         }
     }

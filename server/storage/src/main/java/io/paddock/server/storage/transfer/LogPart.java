@@ -27,9 +27,9 @@ public final class LogPart {
 
     /** See {@link CatchUpLog#tryFindPart}. */
     static LogPart tryFind(
-            CatchUpLog.Reader reader, MissingTxnRange lack, LogDiff.Limits limits, BooleanSupplier inTime)
+            CatchUpLog.Reader reader, MissingTxnRange missing, LogDiff.Limits limits, BooleanSupplier inTime)
             throws IOException {
-        try (LoggedSpans logged = reader.open(lack)) {
+        try (LoggedSpans logged = reader.open(missing)) {
             if (logged.firstFileBytes() > limits.fileBytes()) {
                 return null;
             }
@@ -47,18 +47,18 @@ public final class LogPart {
         }
     }
 
-    /** The number of transactions. */
+    /** Returns the number of transactions. */
     public long count() {
         return count;
     }
 
-    /** Whether this is the first part for its connection. Ask before {@link #sendTo}. */
+    /** Whether this is the first part for its connection. Call before {@link #sendTo}. */
     public boolean isFirst() {
         return !reader.hasSent();
     }
 
     /**
-     * Throws also if the log has lost some of it meanwhile. The learner then has a true beginning.
+     * Sends the part. Also throws if transactions have vanished from the log since the check. The learner has then received a valid prefix.
      *
      * @param established whether a quorum has confirmed these transactions
      */

@@ -26,23 +26,26 @@ final class LoggedSpans implements Closeable {
     private final Disk disk;
     private final List<MissingTxnRange.Span> spans;
 
-    /** From the one that holds the first transaction. */
+    /** The log files, starting with the file that holds the first transaction. */
     private final List<LogFile> logs;
 
     private int nextLog;
     private LogFileReader reader;
     private int span;
 
-    /** That of the next transaction, while there is a span left. */
+    /** The zxid of the next transaction. Valid while a span remains. */
     private long wanted;
 
     /** Where reading begins in the first file: at the first transaction, or before it. */
     private long firstOffset;
 
-    /** A record of a log file. */
+    /** The position of a record in a log file. */
     record Position(Path file, long offset, long zxid) {}
 
-    /** {@code earlier} saves the search up to it, if it is not null. The log must not have been truncated or replaced since. */
+    /**
+     * If {@code earlier} is not null, the search starts at that position. The log must not have been truncated or replaced since the
+     * position was taken.
+     */
     LoggedSpans(Disk disk, Path directory, List<MissingTxnRange.Span> spans, Position earlier, LogIndex index)
             throws IOException {
         this.disk = disk;
@@ -65,7 +68,7 @@ final class LoggedSpans implements Closeable {
         }
     }
 
-    /** The length of the log from the first transaction on, about. Call after the first {@link #next}. */
+    /** Returns the approximate length of the log from the first transaction on. Call after the first {@link #next}. */
     long bytesFromFirst() throws IOException {
         long bytes = -firstOffset;
         for (LogFile log : logs) {
@@ -78,23 +81,23 @@ final class LoggedSpans implements Closeable {
         return new Position(logs.get(nextLog - 1).path(), reader.offset(), reader.zxid());
     }
 
-    /** What has to be passed over at most, before the first transaction. */
+    /** Returns the maximum number of bytes that must be skipped to reach the first transaction. */
     long firstFileBytes() throws IOException {
         return disk.size(logs.get(0).path()) - firstOffset;
     }
 
     /**
-     * Goes to the next transaction; false behind the last one.
+     * Advances to the next transaction. Returns false after the last one.
      *
-     * @param goesOn is asked for each record
-     * @throws IOException also if the log lacks it, or it is not to go on
+     * @param mayContinue checked before each record
+     * @throws IOException also if the log lacks the transaction, or {@code mayContinue} returns false
      */
-    boolean next(BooleanSupplier goesOn) throws IOException {
+    boolean next(BooleanSupplier mayContinue) throws IOException {
         if (span == spans.size()) {
             return false;
         }
         do {
-            if (!goesOn.getAsBoolean()) {
+            if (!mayContinue.getAsBoolean()) {
                 throw new IOException("this server reads its transaction log too slowly");
             }
             nextRecord();
@@ -130,7 +133,7 @@ final class LoggedSpans implements Closeable {
         return new IOException("the log lacks transaction " + Zxid.toHex(wanted));
     }
 
-    /** Begins again, and has nothing to pass over this time. */
+    /** Restarts at the first transaction, whose offset is now known. */
     void rewind() throws IOException {
         close();
         nextLog = 0;
@@ -142,7 +145,7 @@ final class LoggedSpans implements Closeable {
         return reader.zxid();
     }
 
-    /** Valid until the next. */
+    /** Returns the payload without a copy. It is valid until the next call of {@link #next}. */
     ByteBuffer payloadInPlace() {
         return reader.payloadInPlace();
     }
@@ -151,7 +154,7 @@ final class LoggedSpans implements Closeable {
         return reader.payloadBytes();
     }
 
-    /** A copy. */
+    /** Returns a copy of the payload. */
     byte[] payload() {
         return reader.payload();
     }

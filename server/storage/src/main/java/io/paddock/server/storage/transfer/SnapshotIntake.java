@@ -13,16 +13,19 @@ import java.nio.file.Path;
 @FunctionalInterface
 public interface SnapshotIntake {
 
-    /** Makes the tree and nothing else. */
+    /** Builds the tree and writes no file. */
     SnapshotIntake IN_MEMORY = (stream, hashSeed, zxid, recordBytesMax) -> {
         SnapshotReader.FromLeader received = SnapshotReader.readFromLeader(stream, hashSeed, zxid, recordBytesMax);
         return new ReceivedSnapshot(received.tree(), received.unread());
     };
 
-    /** As {@link SnapshotReader#readFromLeader}. */
+    /** Reads the snapshot like {@link SnapshotReader#readFromLeader}. */
     ReceivedSnapshot read(InputStream stream, long hashSeed, long zxid, long recordBytesMax) throws IOException;
 
-    /** Also writes a {@linkplain ReceivedSnapshot#draft draft} of the file meanwhile, unless it is to be packed: the leader would wait for that. */
+    /**
+     * Returns an intake that also writes a {@linkplain ReceivedSnapshot#draft draft} of the snapshot file during the transfer. If snapshots
+     * are compressed, it writes no draft, because the leader would have to wait for the compression.
+     */
     static SnapshotIntake drafting(Disk disk, Path directory, SnapshotOptions options) throws IOException {
         SnapshotDraft.removeAll(disk, directory);
         if (options.compression() != Compression.NONE) {

@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
 public final class SnapshotSpool {
 
     private static final String PREFIX = FileName.UNFINISHED + "spooled.";
-    private static final int MOVED_BYTES = 4 << 20;
+    private static final int PROGRESS_BYTES = 4 << 20;
 
     private final Disk disk;
     private final Path path;
@@ -44,7 +44,7 @@ public final class SnapshotSpool {
         this.recordBytesMax = recordBytesMax;
     }
 
-    /** Makes no tree: what it answers has a spool instead. */
+    /** Returns an intake that stores the snapshot in a spool instead of building a tree. */
     public static SnapshotIntake intake(Disk disk, Path directory) throws IOException {
         removeAll(disk, directory);
         return (stream, hashSeed, zxid, recordBytesMax) -> {
@@ -52,7 +52,8 @@ public final class SnapshotSpool {
             Path path = directory.resolve(
                     PREFIX + Long.toHexString(ThreadLocalRandom.current().nextLong()));
             try (DiskFile file = disk.create(path)) {
-                Watched copied = new Watched(stream, (position, bytes) -> write(path, file, position, bytes));
+                ChecksummingStream copied =
+                        new ChecksummingStream(stream, (position, bytes) -> write(path, file, position, bytes));
                 byte[] unread = SnapshotReader.passFromLeader(copied, zxid, recordBytesMax);
                 long checksum = copied.checksum.getValue();
                 SnapshotSpool spool = new SnapshotSpool(disk, path, checksum, hashSeed, zxid, recordBytesMax);
@@ -84,15 +85,15 @@ public final class SnapshotSpool {
     }
 
     /**
-     * Makes the tree, and removes the file.
+     * Builds the tree, and deletes the file.
      *
-     * @param moved called now and then while it is read
+     * @param onProgress called periodically while the file is read
      */
-    public Tree load(Runnable moved) throws IOException {
+    public Tree load(Runnable onProgress) throws IOException {
         try (InputStream file = new DiskInputStream(disk.read(path))) {
-            Watched in = new Watched(file, (position, bytes) -> {
-                if ((position + bytes.remaining()) / MOVED_BYTES > position / MOVED_BYTES) {
-                    moved.run();
+            ChecksummingStream in = new ChecksummingStream(file, (position, bytes) -> {
+                if ((position + bytes.remaining()) / PROGRESS_BYTES > position / PROGRESS_BYTES) {
+                    onProgress.run();
                 }
             });
             Tree tree = SnapshotReader.readFromLeader(in, hashSeed, zxid, recordBytesMax)
@@ -109,26 +110,26 @@ public final class SnapshotSpool {
         }
     }
 
-    /** Nobody is going to load it. */
+    /** Deletes the file. Call if the snapshot will not be loaded. */
     public void discard() {
         SnapshotDraft.remove(disk, path);
     }
 
     @FunctionalInterface
-    private interface Watcher {
+    private interface ReadListener {
         void onRead(long position, ByteBuffer bytes) throws IOException;
     }
 
     /** Checksums the bytes that are read, and passes them to a callback. Does not close the underlying stream. */
-    private static final class Watched extends InputStream {
+    private static final class ChecksummingStream extends InputStream {
         private final InputStream stream;
-        private final Watcher watcher;
+        private final ReadListener listener;
         private final CRC32C checksum = new CRC32C();
         private long position;
 
-        Watched(InputStream stream, Watcher watcher) {
+        ChecksummingStream(InputStream stream, ReadListener listener) {
             this.stream = stream;
-            this.watcher = watcher;
+            this.listener = listener;
         }
 
         @Override
@@ -142,7 +143,7 @@ public final class SnapshotSpool {
             int count = stream.read(bytes, from, length);
             if (count > 0) {
                 checksum.update(bytes, from, count);
-                watcher.onRead(position, ByteBuffer.wrap(bytes, from, count));
+                listener.onRead(position, ByteBuffer.wrap(bytes, from, count));
                 position += count;
             }
             return count;
