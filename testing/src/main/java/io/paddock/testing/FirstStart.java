@@ -14,7 +14,7 @@ final class FirstStart {
     private FirstStart() {}
 
     private static Thread begin() {
-        LoggerFactory.getILoggerFactory(); // Not by two threads at once: slf4j complains of that.
+        LoggerFactory.getILoggerFactory(); // SLF4J prints a warning if two threads initialize it at once.
         Thread thread = new Thread(FirstStart::load, "paddock-prepare");
         thread.setDaemon(true);
         thread.start();
@@ -25,11 +25,11 @@ final class FirstStart {
         try {
             ClientPort.prepare();
         } catch (LinkageError wrongNetty) {
-            // The start fails in the same way, and explains it.
+            // The server's start hits the same error, and reports it.
         }
     }
 
-    /** Runs a start; the loading is over when it returns. */
+    /** Runs {@code start}, and then waits until Netty is loaded. */
     static <T> T beside(Supplier<T> start) {
         T started = start.get();
         try {

@@ -42,7 +42,7 @@ public final class FragileDisk implements Disk {
 
     private final Disk disk;
     private final AtomicInteger refusals = new AtomicInteger();
-    /** Null while it works. */
+    /** Null while the disk works normally. */
     private volatile Failure failure;
 
     /** Wraps a disk. The wrapper works normally until {@link #fail} is called. */
@@ -70,7 +70,7 @@ public final class FragileDisk implements Disk {
         return refusals.get();
     }
 
-    private void needSound(Change change, Path path) throws IOException {
+    private void throwIfFailing(Change change, Path path) throws IOException {
         Failure now = failure;
         if (now != null && now.refuses.test(change, path)) {
             refusals.incrementAndGet();
@@ -90,13 +90,13 @@ public final class FragileDisk implements Disk {
 
     @Override
     public DiskFile edit(Path file) throws IOException {
-        needSound(Change.EDIT, file);
+        throwIfFailing(Change.EDIT, file);
         return new OpenFile(file, disk.edit(file));
     }
 
     @Override
     public DiskFile create(Path file) throws IOException {
-        needSound(Change.CREATE, file);
+        throwIfFailing(Change.CREATE, file);
         return new OpenFile(file, disk.create(file));
     }
 
@@ -117,25 +117,25 @@ public final class FragileDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        needSound(Change.RENAME, from);
+        throwIfFailing(Change.RENAME, from);
         disk.rename(from, to);
     }
 
     @Override
     public void delete(Path file) throws IOException {
-        needSound(Change.DELETE, file);
+        throwIfFailing(Change.DELETE, file);
         disk.delete(file);
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        needSound(Change.CREATE_DIRECTORY, directory);
+        throwIfFailing(Change.CREATE_DIRECTORY, directory);
         disk.createDirectories(directory);
     }
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
-        needSound(Change.FORCE_DIRECTORY, directory);
+        throwIfFailing(Change.FORCE_DIRECTORY, directory);
         disk.forceDirectory(directory);
     }
 
@@ -160,19 +160,19 @@ public final class FragileDisk implements Disk {
 
         @Override
         public void write(long position, ByteBuffer from) throws IOException {
-            needSound(Change.WRITE, path);
+            throwIfFailing(Change.WRITE, path);
             file.write(position, from);
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            needSound(Change.TRUNCATE, path);
+            throwIfFailing(Change.TRUNCATE, path);
             file.truncate(size);
         }
 
         @Override
         public void force() throws IOException {
-            needSound(Change.FORCE, path);
+            throwIfFailing(Change.FORCE, path);
             file.force();
         }
 

@@ -31,7 +31,7 @@ final class Frames {
 
     private Frames() {}
 
-    /** @param body what stands behind the header of the request */
+    /** @param body the request after its header */
     static String request(int code, WireInput body) {
         OpCode type = OpCode.of(code);
         if (type == null) {

@@ -16,7 +16,7 @@ import java.net.Socket;
  */
 final class HeldPort implements AutoCloseable {
 
-    /** Whatever a process prefers to call the address of its own machine. */
+    /** A literal address, because processes may resolve "localhost" differently. */
     static final String HOST = "127.0.0.1";
 
     private static final boolean CAN_HOLD = canHold();

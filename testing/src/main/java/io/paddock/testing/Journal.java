@@ -9,24 +9,24 @@ final class Journal {
 
     private final long startNanos = System.nanoTime();
     private final ArrayDeque<String> lines = new ArrayDeque<>();
-    private long forgotten;
+    private long omitted;
 
-    /** @param who of whom the line tells: a client, the test, the server */
-    void add(String who, String what) {
+    /** @param actor the subject of the line: a client, the test or the server */
+    void add(String actor, String action) {
         long micros = (System.nanoTime() - startNanos) / 1_000;
-        String line = String.format("%7d.%03d ms  %s %s", micros / 1_000, micros % 1_000, who, what);
+        String line = String.format("%7d.%03d ms  %s %s", micros / 1_000, micros % 1_000, actor, action);
         synchronized (lines) {
             lines.add(line);
             if (lines.size() > LINES_MAX) {
                 lines.remove();
-                forgotten++;
+                omitted++;
             }
         }
     }
 
     String text() {
         synchronized (lines) {
-            String beginning = forgotten == 0 ? "" : "(" + forgotten + " earlier lines omitted)\n";
+            String beginning = omitted == 0 ? "" : "(" + omitted + " earlier lines omitted)\n";
             return beginning + String.join("\n", lines);
         }
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 final class ManualTime implements ServerClock {
 
     private static final long START_MS = 1_000_000;
-    private static final long ANSWER_S_MAX = 30;
+    private static final long TIMEOUT_S = 30;
 
     private final long wallOffsetMs = System.currentTimeMillis() - START_MS;
     private volatile long nowMs = START_MS;
@@ -36,21 +36,21 @@ final class ManualTime implements ServerClock {
     }
 
     /**
-     * Returns when all that became due has happened.
+     * Advances the clock, and returns when all work that became due is done.
      *
-     * @param decider alone, or the leader
-     * @param heard sessions whose clients would have been heard all the time
+     * @param leader the standalone server or the leader
+     * @param liveSessions the sessions to keep alive, as if their clients kept sending heartbeats
      */
-    synchronized void pass(Duration duration, TestServer decider, Collection<Long> heard) {
+    synchronized void pass(Duration duration, TestServer leader, Collection<Long> liveSessions) {
         long endMs = Math.addExact(nowMs, duration.toMillis());
-        int tickMs = decider.inside().config().sessions().tickMs();
-        ReplicaThread thread = decider.inside().replicaThread();
+        int tickMs = leader.inside().config().sessions().tickMs();
+        ReplicaThread thread = leader.inside().replicaThread();
         while (nowMs < endMs) {
             CompletableFuture<Boolean> done = new CompletableFuture<>();
             thread.post(() -> {
                 Replica replica = thread.replica();
-                while (nowMs < endMs && isQuiet(replica)) {
-                    moveTo(Math.min(endMs, (Math.floorDiv(nowMs, tickMs) + 1) * tickMs), replica, heard);
+                while (nowMs < endMs && isIdle(replica)) {
+                    moveTo(Math.min(endMs, (Math.floorDiv(nowMs, tickMs) + 1) * tickMs), replica, liveSessions);
                 }
                 done.complete(true);
             });
@@ -59,34 +59,34 @@ final class ManualTime implements ServerClock {
         }
     }
 
-    private void moveTo(long newNowMs, Replica replica, Collection<Long> heard) {
+    private void moveTo(long newNowMs, Replica replica, Collection<Long> liveSessions) {
         nowMs = newNowMs;
         replica.at(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), nowMs, wallMs());
-        for (long session : heard) {
+        for (long session : liveSessions) {
             replica.clients().onTouched(session, nowMs);
         }
         replica.onTick();
     }
 
-    private static boolean isQuiet(Replica replica) {
+    private static boolean isIdle(Replica replica) {
         return replica.outstanding() == 0 && !replica.hasNews();
     }
 
-    /** Returns when all that was decided before is committed and applied. */
+    /** Returns when all earlier proposals are committed and applied. */
     static void settle(ReplicaThread thread) {
-        while (!await(thread.ask(ManualTime::isQuiet))) {
+        while (!await(thread.ask(ManualTime::isIdle))) {
             Thread.onSpinWait();
         }
     }
 
-    static <T> T await(CompletableFuture<T> answer) {
+    static <T> T await(CompletableFuture<T> result) {
         try {
-            return answer.get(ANSWER_S_MAX, TimeUnit.SECONDS);
+            return result.get(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while waiting for the server", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("The server did not answer within " + ANSWER_S_MAX + " s", e);
+            throw new IllegalStateException("The server did not answer within " + TIMEOUT_S + " s", e);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** The connections between one server of an ensemble and the other servers. Thread-safe. */
-@SuppressWarnings("FutureReturnValueIgnored") // A connection that ends needs nobody to look at it.
+@SuppressWarnings("FutureReturnValueIgnored") // No code needs the result of closing a connection.
 final class MemberWires implements Consumer<Channel> {
 
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
@@ -34,7 +34,7 @@ final class MemberWires implements Consumer<Channel> {
         });
     }
 
-    /** Ends all connections, and every new one at once. */
+    /** Closes all connections. Until {@link #connect}, new connections are also closed at once. */
     void cutOff() {
         cutOff = true;
         open.forEach(Channel::close);

@@ -32,12 +32,12 @@ public final class PaddockExtension
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
 
-    private static final Namespace OURS = Namespace.create(PaddockExtension.class);
+    private static final Namespace NAMESPACE = Namespace.create(PaddockExtension.class);
 
     /** The servers that are closed together with one context. */
     private static final class Opened {
         private final List<AutoCloseable> servers = Collections.synchronizedList(new ArrayList<>());
-        /** Of instances that live on, to be filled anew. */
+        /** The fields to clear on close, so that a reused test instance gets new servers. */
         private final List<ServerField> fields = new ArrayList<>();
 
         /** The servers of static fields that other classes may use too, and that this context must not close by itself. */
@@ -112,7 +112,7 @@ public final class PaddockExtension
         }
     }
 
-    /** Closes a server that the test class has put into a field with this context, unless an enclosing context still uses it. */
+    /** Registers a server that the test class has assigned, to be closed with this context, unless an enclosing context still uses it. */
     private static void adopt(ExtensionContext context, AutoCloseable server) {
         if (server != null && withParents(context).skip(1).noneMatch(parent -> holds(parent, server))) {
             List<AutoCloseable> servers = opened(context).servers;
@@ -187,9 +187,9 @@ public final class PaddockExtension
                 .orElse(null);
     }
 
-    @SuppressWarnings("deprecation") // What takes its place is not in JUnit 5.
+    @SuppressWarnings("deprecation") // The replacement method is not in JUnit 5.
     private static Opened opened(ExtensionContext context) {
-        ExtensionContext.Store store = context.getStore(OURS);
+        ExtensionContext.Store store = context.getStore(NAMESPACE);
         return store.getOrComputeIfAbsent(context.getUniqueId(), id -> new Opened(), Opened.class);
     }
 
@@ -198,12 +198,14 @@ public final class PaddockExtension
         return ServerField.isServer(parameter.getParameter().getType());
     }
 
-    /** Returns the server or ensemble for a parameter. Tests share the one that a constructor or a {@code @BeforeAll} method got. */
+    /**
+     * Returns the server or ensemble for a parameter. If a constructor or a {@code @BeforeAll} method has received one, all tests share it.
+     */
     @Override
-    @SuppressWarnings("deprecation") // As above.
+    @SuppressWarnings("deprecation") // The replacement method is not in JUnit 5.
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return context.getStore(OURS).getOrComputeIfAbsent(type, wanted -> {
+        return context.getStore(NAMESPACE).getOrComputeIfAbsent(type, wanted -> {
             AutoCloseable server = start(context, type);
             opened(context).servers.add(server);
             return server;
@@ -240,7 +242,7 @@ public final class PaddockExtension
                 .flatMap(each -> opened(each).all().stream())
                 .distinct()
                 .map(server -> server instanceof TestServer one ? one.lastWords() : ((TestEnsemble) server).lastWords())
-                .forEach(words -> failure.addSuppressed(new LastWords(words)));
+                .forEach(events -> failure.addSuppressed(new LastWords(events)));
         return failure;
     }
 }

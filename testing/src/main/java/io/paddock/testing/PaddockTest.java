@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The tests of this class get their servers by declaring them:
+ * Provides servers to the tests of a class, through fields and parameters:
  *
  * <pre>{@code
  * @PaddockTest
@@ -17,10 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *     TestServer server;
  *
  *     @Test
- *     void twoNeverHoldIt() { ... }
+ *     void lockIsExclusive() { ... }
  *
  *     @Test
- *     void aLeaderMayDie(TestEnsemble ensemble) { ... }
+ *     void survivesLeaderFailure(TestEnsemble ensemble) { ... }
  * }
  * }</pre>
  *

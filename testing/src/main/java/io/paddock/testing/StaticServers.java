@@ -30,7 +30,10 @@ final class StaticServers {
             this.field = field;
         }
 
-        /** Fills an empty field, or joins its users. Returns null, and needs no release, if the test's own code has set the field. */
+        /**
+         * Starts a server for an empty field, or shares the running one. Returns null if the test's own code has set the field; no release
+         * is needed then.
+         */
         synchronized AutoCloseable acquire(Supplier<AutoCloseable> start) {
             if (users == 0) {
                 if (!field.isEmpty()) {
@@ -62,7 +65,10 @@ final class StaticServers {
         return field.field().getDeclaringClass() != running || hasSubclass(running);
     }
 
-    /** A base class can have tests of its own. JUnit does not show an extension which classes will run after it. */
+    /**
+     * Scans the class path for a subclass. A base class can have tests of its own, and JUnit does not tell an extension which classes will
+     * run later.
+     */
     private static boolean hasSubclass(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (Modifier.isFinal(type.getModifiers()) || source == null || source.getLocation() == null) {

@@ -32,11 +32,11 @@ import java.util.stream.Collectors;
 public final class TestEnsemble implements AutoCloseable {
 
     private static final Duration SERVING_MAX = Duration.ofSeconds(60);
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
+    private static final long POLL_NANOS = 1_000_000;
 
     private final List<TestServer> members = new ArrayList<>();
     private final Set<TestServer> cutOff = ConcurrentHashMap.newKeySet();
-    /** For the election and the quorum ports. */
+    /** The reserved election and quorum ports. */
     private final List<HeldPort> ports = new ArrayList<>();
 
     private TestEnsemble(TestSetup setup, int voters, int observers) {
@@ -50,7 +50,7 @@ public final class TestEnsemble implements AutoCloseable {
             for (long sid = 1; sid <= lines.size(); sid++) {
                 members.add(new TestServer(setup, lines, this, sid, time));
             }
-            // Each line says where clients connect: a client may follow the members.
+            // Add the client address to each server line, because a client may track the ensemble's configuration.
             members.forEach(
                     member -> lines.merge("server." + member.id(), ";" + member.connectString(), String::concat));
             members.forEach(TestServer::run);
@@ -166,21 +166,21 @@ public final class TestEnsemble implements AutoCloseable {
     public void awaitServing() {
         await(
                 "not all servers are serving",
-                () -> tryLeader() != null && members.stream().allMatch(this::doesItsPart));
+                () -> tryLeader() != null && members.stream().allMatch(this::isServingOrExcluded));
     }
 
-    private boolean doesItsPart(TestServer member) {
+    private boolean isServingOrExcluded(TestServer member) {
         return member.running() == null || cutOff.contains(member) || member.isServing();
     }
 
-    private void await(String problem, BooleanSupplier isSo) {
+    private void await(String problem, BooleanSupplier condition) {
         long startNanos = System.nanoTime();
-        while (!isSo.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() - startNanos > SERVING_MAX.toNanos()) {
                 throw new IllegalStateException("After " + SERVING_MAX.toSeconds() + " s " + problem
                         + ". A leader needs more than half of the voters.\n" + lastWords());
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
@@ -190,9 +190,9 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     Set<Long> heardSessions() {
-        Set<Long> heard = new TreeSet<>();
-        members.forEach(member -> heard.addAll(member.heardSessions()));
-        return heard;
+        Set<Long> sessions = new TreeSet<>();
+        members.forEach(member -> sessions.addAll(member.heardSessions()));
+        return sessions;
     }
 
     /**

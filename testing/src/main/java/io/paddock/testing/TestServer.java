@@ -40,12 +40,12 @@ import java.util.TreeSet;
  */
 public final class TestServer implements AutoCloseable {
 
-    /** Where data would be if they were on a disk. */
-    private static final Path NOWHERE = Path.of("in-memory").toAbsolutePath();
+    /** The nominal data directory of an in-memory server. */
+    private static final Path IN_MEMORY_DIRECTORY = Path.of("in-memory").toAbsolutePath();
 
     private final TestSetup setup;
     private final Map<String, String> membership;
-    /** Null for a server that is alone. */
+    /** Null for a standalone server. */
     private final TestEnsemble ensemble;
 
     private final long sid;
@@ -57,17 +57,17 @@ public final class TestServer implements AutoCloseable {
 
     private FragileDisk disk;
     private volatile Wires wires;
-    /** Null while it does not run. */
+    /** Null while the server is not running. */
     private volatile EmbeddedServer server;
 
     private boolean closed;
 
-    /** Of one that is alone. */
+    /** Creates a standalone server. */
     private TestServer(TestSetup setup) {
         this(setup, Map.of(), null, 0, setup.isRealTime() ? null : new ManualTime());
     }
 
-    /** @param time null for that of the machine */
+    /** @param time the manual clock, or null for the real clock */
     TestServer(TestSetup setup, Map<String, String> membership, TestEnsemble ensemble, long sid, ManualTime time) {
         this.setup = setup;
         this.membership = membership;
@@ -107,22 +107,22 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** Begins a life. */
+    /** Starts or restarts the server. */
     synchronized void run() {
         disk = new FragileDisk(storage);
-        Wires ofThisLife = new Wires(journal);
-        wires = ofThisLife;
-        Machine machine = new Machine(disk, time == null ? ServerClock.REAL : time, ofThisLife, memberWires);
+        Wires newWires = new Wires(journal);
+        wires = newWires;
+        Machine machine = new Machine(disk, time == null ? ServerClock.REAL : time, newWires, memberWires);
         Path dataDir = null;
         try {
             dataDir = prepareDirectory();
             server = EmbeddedServer.start(
-                    configuration(dataDir), (thread, cause) -> onFailure(ofThisLife, cause), machine);
+                    configuration(dataDir), (thread, cause) -> onFailure(newWires, cause), machine);
             journal.add("server", "serves at " + connectString());
         } catch (IOException e) {
             throw new UncheckedIOException("The server could not start: " + e.getMessage(), e);
         } finally {
-            removeIfOfMemory(dataDir);
+            removeIfTemporary(dataDir);
         }
     }
 
@@ -137,11 +137,14 @@ public final class TestServer implements AutoCloseable {
         return configuration;
     }
 
-    /** A member reads its ID from the file myid. A member without a data directory gets a temporary one while it reads the file. */
+    /**
+     * Returns the data directory. A server of an ensemble reads its ID from the file myid, so an in-memory server gets a temporary directory
+     * during its start.
+     */
     private Path prepareDirectory() throws IOException {
         Path directory = setup.directory();
         if (ensemble == null) {
-            return directory == null ? NOWHERE : directory;
+            return directory == null ? IN_MEMORY_DIRECTORY : directory;
         }
         Path own = directory == null ? Files.createTempDirectory("paddock-member") : directory.resolve("server" + sid);
         Files.createDirectories(own);
@@ -149,7 +152,7 @@ public final class TestServer implements AutoCloseable {
         return own;
     }
 
-    private void removeIfOfMemory(Path dataDir) {
+    private void removeIfTemporary(Path dataDir) {
         if (dataDir != null && ensemble != null && setup.directory() == null) {
             try {
                 BusyFiles.deleteIfExists(dataDir.resolve("myid"));
@@ -160,10 +163,10 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** In production the process ends here, and with it all connections. */
-    private void onFailure(Wires ofThatLife, Throwable cause) {
+    /** Closes all connections, because a production server's process would exit here. */
+    private void onFailure(Wires failedWires, Throwable cause) {
         journal.add("server", "fails: " + cause.getMessage());
-        ofThatLife.cutAll();
+        failedWires.cutAll();
         memberWires.cutOff();
     }
 
@@ -214,27 +217,28 @@ public final class TestServer implements AutoCloseable {
             throw new IllegalStateException(
                     "This server runs in real time; passTime() needs a server without realTime()");
         }
-        TestServer decider = decider();
-        Set<Long> heard = ensemble == null ? heardSessions() : ensemble.heardSessions();
-        Set<Long> before = decider.sessions();
-        time.pass(duration, decider, heard);
-        before.removeAll(decider.sessions());
+        TestServer sessionLeader = sessionLeader();
+        Set<Long> liveSessions = ensemble == null ? heardSessions() : ensemble.heardSessions();
+        Set<Long> before = sessionLeader.sessions();
+        time.pass(duration, sessionLeader, liveSessions);
+        before.removeAll(sessionLeader.sessions());
         journal.add(
                 "test",
                 "advances the clock by " + duration + (before.isEmpty() ? "" : "; expired sessions: " + text(before)));
     }
 
-    /** Who decides about sessions. */
-    private TestServer decider() {
+    /** Returns the server that expires sessions: the leader, or this server if it is standalone. */
+    private TestServer sessionLeader() {
         return ensemble == null ? this : ensemble.leader();
     }
 
-    /** Sessions whose clients can be heard now. */
+    /** Returns the sessions whose heartbeats currently reach this server. */
     Set<Long> heardSessions() {
         if (server == null) {
             return Set.of();
         }
-        // Who has gone before is seen to be gone: the loops read the end, and then run the tasks that tell of it.
+        // Wait until earlier disconnects have been processed: the event loops first read the end of the stream, and
+        // then run the tasks that report it.
         ManualTime.await(wires.nextLook());
         ManualTime.await(inside().clients().port().ask(shard -> true));
         return wires.heardSessions();
@@ -261,12 +265,12 @@ public final class TestServer implements AutoCloseable {
                     "There is no session 0x" + Long.toHexString(session) + ". Open sessions: " + text(open));
         }
         journal.add("test", "expires session 0x" + Long.toHexString(session));
-        ReplicaThread decider = decider().inside().replicaThread();
+        ReplicaThread sessionLeader = sessionLeader().inside().replicaThread();
         WriteRequest close = new WriteRequest(null, session, 0, OpCode.CLOSE_SESSION, null, List.of());
-        decider.post(() -> decider.replica().clients().onWrite(close, null));
-        ManualTime.settle(decider);
+        sessionLeader.post(() -> sessionLeader.replica().clients().onWrite(close, null));
+        ManualTime.settle(sessionLeader);
         while (sessions().contains(session)) {
-            Thread.onSpinWait(); // A follower learns it a moment later.
+            Thread.onSpinWait(); // A follower applies the close a moment later.
         }
     }
 
@@ -365,7 +369,7 @@ public final class TestServer implements AutoCloseable {
         run();
     }
 
-    /** The connections to other members. */
+    /** Returns the connections to the other servers. */
     MemberWires memberWires() {
         return memberWires;
     }

@@ -70,7 +70,7 @@ public final class TestSetup {
         return config;
     }
 
-    /** Null for memory. */
+    /** Returns the data directory, or null if the data is in memory. */
     Path directory() {
         return directory;
     }

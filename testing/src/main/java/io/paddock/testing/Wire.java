@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
  * or freezes the connection as {@link Wires} directs. Owned by its event loop, except for {@link #sessionId},
  * {@link #release}, {@link #nextLook}, {@link #forget} and {@link #cut}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A connection that ends needs nobody to look at it.
+@SuppressWarnings("FutureReturnValueIgnored") // No code needs the result of closing a connection.
 final class Wire extends ChannelDuplexHandler {
 
-    /** No frame is so long: it is a four-letter word, or TLS. What passes then is not looked at. */
+    /** A larger length is not a frame, but a four-letter command or TLS. Such traffic passes through without inspection. */
     private static final int LENGTH_MAX = 0x10000000;
 
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
@@ -39,13 +39,13 @@ final class Wire extends ChannelDuplexHandler {
 
     private final ArrayDeque<Object> heldInput = new ArrayDeque<>();
     private final ArrayDeque<Output> heldOutput = new ArrayDeque<>();
-    private final Map<Integer, String> asked = new HashMap<>();
+    private final Map<Integer, String> pendingRequests = new HashMap<>();
     private ByteBuf collected = Unpooled.EMPTY_BUFFER;
     private boolean opaque;
-    private boolean greeted;
-    private boolean answered;
+    private boolean sawConnectRequest;
+    private boolean sawConnectResponse;
     private boolean broken;
-    /** Null unless it breaks at the answer of {@link #breakXid}. */
+    /** The point at which the connection breaks, relative to the response to {@link #breakXid}. Null if no break is planned. */
     private Break breakAt;
 
     private int breakXid;
@@ -59,7 +59,7 @@ final class Wire extends ChannelDuplexHandler {
         this.name = name;
     }
 
-    /** 0 if there is none yet. Any thread. */
+    /** Returns the session ID, or 0 if there is none yet. Any thread may call this. */
     long sessionId() {
         return sessionId;
     }
@@ -79,8 +79,8 @@ final class Wire extends ChannelDuplexHandler {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         wires.closed(this);
-        if (!asked.isEmpty()) {
-            journal.add(name, "never got the answer to " + String.join(", ", asked.values()));
+        if (!pendingRequests.isEmpty()) {
+            journal.add(name, "never got the answer to " + String.join(", ", pendingRequests.values()));
         }
         journal.add(name, "is disconnected");
         dropAll();
@@ -103,13 +103,13 @@ final class Wire extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         if (broken || (heldInput.isEmpty() && !wires.isSilent())) {
-            take(ctx, message);
+            receive(ctx, message);
         } else {
-            heldInput.add(message); // Nothing overtakes what is about to be released.
+            heldInput.add(message); // Queue it after the held input, to preserve the order.
         }
     }
 
-    private void take(ChannelHandlerContext ctx, Object message) {
+    private void receive(ChannelHandlerContext ctx, Object message) {
         if (broken) {
             ReferenceCountUtil.release(message);
         } else if (opaque) {
@@ -132,17 +132,17 @@ final class Wire extends ChannelDuplexHandler {
             }
             byte[] frame = new byte[length];
             collected.getBytes(collected.readerIndex() + Integer.BYTES, frame);
-            if (greeted) {
+            if (sawConnectRequest) {
                 onRequest(new WireInput(frame));
             }
-            greeted = true;
+            sawConnectRequest = true;
             if (!broken) {
                 ctx.fireChannelRead(collected.readRetainedSlice(Integer.BYTES + length));
             }
         }
         if (!collected.isReadable()) {
             takeCollected().release();
-        } else if (collected.refCnt() == 1) { // Else frames that were passed on still lie in it.
+        } else if (collected.refCnt() == 1) { // Otherwise forwarded frames still share this buffer.
             collected.discardSomeReadBytes();
         }
     }
@@ -155,7 +155,7 @@ final class Wire extends ChannelDuplexHandler {
 
     private void onRequest(WireInput request) {
         if (request.remaining() < HEADER_BYTES) {
-            return; // The server complains of it.
+            return; // The server reports the malformed request.
         }
         int xid = request.int32();
         int code = request.int32();
@@ -175,7 +175,7 @@ final class Wire extends ChannelDuplexHandler {
             breakAt = due;
             breakXid = xid;
         }
-        asked.put(xid, what);
+        pendingRequests.put(xid, what);
     }
 
     private void breakNow() {
@@ -190,7 +190,7 @@ final class Wire extends ChannelDuplexHandler {
         if (broken || (heldOutput.isEmpty() && !wires.isSilent())) {
             pass(ctx, message, promise);
         } else {
-            heldOutput.add(new Output(message, promise)); // Nothing overtakes what is about to be released.
+            heldOutput.add(new Output(message, promise)); // Queue it after the held output, to preserve the order.
         }
     }
 
@@ -198,10 +198,10 @@ final class Wire extends ChannelDuplexHandler {
         if (broken) {
             ReferenceCountUtil.release(message);
             if (!promise.isVoid()) {
-                promise.trySuccess(); // As far as a server can know, it was sent.
+                promise.trySuccess(); // From the server's point of view, the write has succeeded.
             }
         } else {
-            int end = opaque ? -1 : look((ByteBuf) message);
+            int end = opaque ? -1 : inspect((ByteBuf) message);
             if (end < 0) {
                 ctx.write(message, promise);
             } else {
@@ -212,8 +212,11 @@ final class Wire extends ChannelDuplexHandler {
         }
     }
 
-    /** Looks at whole frames, as the server sends them. Answers how many bytes of them the client still gets; -1 for all. */
-    private int look(ByteBuf output) {
+    /**
+     * Inspects the server's output, which consists of whole frames. Returns the number of bytes to deliver before the connection breaks, or
+     * -1 if it does not break.
+     */
+    private int inspect(ByteBuf output) {
         int at = output.readerIndex();
         while (at + Integer.BYTES <= output.writerIndex()) {
             int length = output.getInt(at);
@@ -232,12 +235,12 @@ final class Wire extends ChannelDuplexHandler {
         return -1;
     }
 
-    /** True if the connection breaks here. */
+    /** Records a response in the journal. Returns true if the connection must break at this response. */
     private boolean onReply(WireInput reply) {
         try {
-            if (!answered) {
-                answered = true;
-                onGreeting(reply);
+            if (!sawConnectResponse) {
+                sawConnectResponse = true;
+                onConnectResponse(reply);
                 return false;
             }
             int xid = reply.int32();
@@ -249,10 +252,10 @@ final class Wire extends ChannelDuplexHandler {
                 journal.add(name, "gets an event: " + Frames.event(reply));
                 return false;
             }
-            String what = asked.remove(xid);
+            String what = pendingRequests.remove(xid);
             boolean last = breakAt != null && xid == breakXid;
             if (last && breakAt == Break.BEFORE_ANSWER) {
-                asked.put(xid, what);
+                pendingRequests.put(xid, what);
                 journal.add(
                         "test",
                         "breaks the connection of " + name + " before the answer: " + what + ": "
@@ -264,13 +267,13 @@ final class Wire extends ChannelDuplexHandler {
                 journal.add("test", "breaks the connection of " + name + " after that answer");
             }
             return last;
-        } catch (MalformedRecord notOurs) {
+        } catch (MalformedRecord unknownProtocol) {
             opaque = true;
             return false;
         }
     }
 
-    private void onGreeting(WireInput reply) {
+    private void onConnectResponse(WireInput reply) {
         reply.int32();
         int timeoutMs = reply.int32();
         sessionId = reply.int64();
@@ -281,13 +284,13 @@ final class Wire extends ChannelDuplexHandler {
                         : "has session 0x" + Long.toHexString(sessionId) + ", timeout " + timeoutMs + " ms");
     }
 
-    // From the test, by any thread.
+    // Called by the test, on any thread.
 
-    /** Lets pass what was held back. */
+    /** Delivers the held input and output. */
     void release() {
         execute(() -> {
             while (!heldInput.isEmpty() && !wires.isSilent()) {
-                take(context, heldInput.remove());
+                receive(context, heldInput.remove());
             }
             context.fireChannelReadComplete();
             while (!heldOutput.isEmpty() && !wires.isSilent()) {
@@ -299,21 +302,21 @@ final class Wire extends ChannelDuplexHandler {
     }
 
     /**
-     * Completes when the loop has looked at the socket once more. A plain task could run in the same turn as the one before it; a scheduled
-     * one is fetched only behind the next look.
+     * Returns a future that completes after the event loop has polled the socket again. A plain task could run in the same iteration as the
+     * task before it, whereas a scheduled task runs only after the next poll.
      */
     CompletableFuture<Void> nextLook() {
-        CompletableFuture<Void> looked = new CompletableFuture<>();
-        execute(() -> context.executor().schedule(() -> looked.complete(null), 0, TimeUnit.NANOSECONDS));
-        return looked;
+        CompletableFuture<Void> polled = new CompletableFuture<>();
+        execute(() -> context.executor().schedule(() -> polled.complete(null), 0, TimeUnit.NANOSECONDS));
+        return polled;
     }
 
-    /** What was held back is lost. */
+    /** Discards the held input and output. */
     void forget() {
         execute(this::dropAll);
     }
 
-    /** The connection breaks now. */
+    /** Breaks the connection now. */
     void cut() {
         execute(this::breakNow);
     }

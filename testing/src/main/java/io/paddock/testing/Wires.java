@@ -47,7 +47,7 @@ final class Wires implements Consumer<Channel> {
         nextBreak.set(where);
     }
 
-    /** What is to happen to the connection that brings a write now; null for nothing. Only one gets it. */
+    /** Returns and clears the break that is planned for the next write, or null if there is none. Only one connection receives it. */
     Break takeBreak() {
         return nextBreak.get() == null ? null : nextBreak.getAndSet(null);
     }
@@ -60,13 +60,13 @@ final class Wires implements Consumer<Channel> {
         silent = true;
     }
 
-    /** What was held back since the silence began arrives, in both directions. */
+    /** Unfreezes the connections, and delivers the held traffic in both directions. */
     void speak() {
         silent = false;
         open.forEach(Wire::release);
     }
 
-    /** True for good: there is no connection any more. */
+    /** True after {@link #cutAll}. From then on, every new connection is closed at once. */
     boolean isCut() {
         return cut;
     }
@@ -80,18 +80,18 @@ final class Wires implements Consumer<Channel> {
         breakAll();
     }
 
-    /** The server ends in order: nothing is held back any more, and what was is lost. */
+    /** Called when the server stops gracefully. Unfreezes the connections, and discards the held traffic. */
     void end() {
         silent = false;
         open.forEach(Wire::forget);
     }
 
-    /** Completes when all sockets have been looked at since this call. */
+    /** Returns a future that completes when all sockets have been polled after this call. */
     CompletableFuture<Void> nextLook() {
         return CompletableFuture.allOf(open.stream().map(Wire::nextLook).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Sessions whose clients can be heard. */
+    /** Returns the sessions that have an open connection. The set is empty while the connections are frozen. */
     Set<Long> heardSessions() {
         Set<Long> sessions = new TreeSet<>();
         if (!silent) {
