@@ -11,10 +11,10 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
  */
 public final class NoLog extends NOP_FallbackServiceProvider {
 
-    private final ILoggerFactory silence = name -> NOPLogger.NOP_LOGGER;
+    private final ILoggerFactory loggerFactory = name -> NOPLogger.NOP_LOGGER;
 
     @Override
     public ILoggerFactory getLoggerFactory() {
-        return silence;
+        return loggerFactory;
     }
 }

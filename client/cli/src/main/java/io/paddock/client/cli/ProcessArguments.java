@@ -14,25 +14,30 @@ import java.util.Arrays;
  */
 final class ProcessArguments {
 
-    private static final char UNREAD = '\ufffd';
+    private static final char REPLACEMENT_CHAR = '\ufffd';
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 
     private ProcessArguments() {}
 
-    /** Null if letters of them are lost. */
+    /** Returns the original arguments, or null if Java has lost characters while decoding them and they cannot be recovered. */
     static String[] asTyped(String[] read) {
-        boolean whole = Arrays.stream(read).noneMatch(argument -> argument.indexOf(UNREAD) >= 0);
-        if (whole || "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"))) {
+        boolean intact = Arrays.stream(read).noneMatch(argument -> argument.indexOf(REPLACEMENT_CHAR) >= 0);
+        if (intact || "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"))) {
             return read;
         }
         try {
             return fromCommandLine(read, Files.readAllBytes(COMMAND_LINE));
-        } catch (IOException unknown) {
+        } catch (IOException unreadable) {
             return null;
         }
     }
 
-    /** @param commandLine all words of the process, each ended by a zero. Ours are the last, unless Java has them from a file */
+    /**
+     * Returns the arguments decoded as UTF-8, or null if they are not on the command line.
+     *
+     * @param commandLine all arguments of the process, each terminated by a zero byte. The program's arguments come last, unless Java has
+     *     read them from an argument file.
+     */
     private static String[] fromCommandLine(String[] read, byte[] commandLine) throws IOException {
         String[] words = new String(commandLine, StandardCharsets.ISO_8859_1).split("\0", -1);
         int first = words.length - 1 - read.length;
