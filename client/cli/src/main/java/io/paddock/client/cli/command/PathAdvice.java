@@ -6,7 +6,10 @@ import io.paddock.client.cli.line.TypedWord;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 
-/** Hints for a person, who may paste them: each path is quoted, and the server has confirmed that it exists. */
+/**
+ * Builds hints for errors that concern a path. The user may paste a suggested path, so each path is quoted and checked with the server
+ * first.
+ */
 final class PathAdvice {
 
     private PathAdvice() {}
@@ -25,12 +28,12 @@ final class PathAdvice {
                     : (creates ? "create -p creates the missing parents; " : "") + "ls " + ancestor
                             + " lists the existing znodes.";
         } else if (failure.is(ErrorCode.NO_AUTH) && (creates || failure.operation() == OpCode.DELETE)) {
-            return ErrorTexts.hint(failure, existingAncestor(call.client(), path)); // The parent's ACL decides.
+            return ErrorTexts.hint(failure, existingAncestor(call.client(), path)); // The parent's ACL applies.
         }
         return ErrorTexts.hint(failure, TypedWord.quote(path));
     }
 
-    /** Returns null if the corrected path would fail too. */
+    /** Suggests the corrected path. Returns null if the command would fail with that path too. */
     static String hint(Invocation call, PathCheck.Misspelled failure) {
         boolean usable = call.spec().name().equals("create") || exists(call.client(), failure.corrected());
         return usable && !failure.corrected().isEmpty() ? "Try " + TypedWord.quote(failure.corrected()) : null;
@@ -40,7 +43,7 @@ final class PathAdvice {
         return client.chroot().isEmpty() ? null : "Check that the chroot of the connect string exists.";
     }
 
-    /** Returns the quoted path, or null if the server confirms none. */
+    /** Returns the deepest existing ancestor of the path, quoted, or null if none is found. */
     private static String existingAncestor(Client client, String path) {
         String found = null;
         for (int slash = 0; slash >= 0; slash = path.indexOf('/', slash + 1)) {
