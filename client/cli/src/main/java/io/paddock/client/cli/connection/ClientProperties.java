@@ -11,18 +11,18 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * What the properties of a ZooKeeper client say, from a file and as system properties, as far as it concerns this one.
+ * The ZooKeeper client properties that this client uses, read from a file and from the system properties.
  *
- * @param replyBytesMax of {@code jute.maxbuffer}
- * @param tls of {@code zookeeper.ssl.*} if {@code zookeeper.client.secure} is true, else null
- * @param login by SASL, if a JAAS file is named; null for none
- * @param loginProblem why there is none although a JAAS file is named; null if nothing is wrong
+ * @param replyBytesMax the value of {@code jute.maxbuffer}
+ * @param tls the {@code zookeeper.ssl.*} settings if {@code zookeeper.client.secure} is true, otherwise null
+ * @param login the SASL credentials if a JAAS file is configured, otherwise null
+ * @param loginProblem why there are no credentials although a JAAS file is configured; null if nothing is wrong
  */
 public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, String loginProblem) {
 
     private static final int REPLY_BYTES_MAX = 16 << 20;
 
-    /** A file cannot be used. The message is a sentence. */
+    /** Thrown if the configuration cannot be read or is invalid. The message is a complete sentence. */
     public static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -31,7 +31,7 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         }
     }
 
-    /** The file may be null. Its properties come before those of the system. */
+    /** Reads the properties. The file may be null. Its properties take precedence over the system properties. */
     public static ClientProperties read(String file, Properties system) throws Unreadable {
         Properties all = new Properties(system);
         if (file != null) {
@@ -54,7 +54,7 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
                 loginProblem);
     }
 
-    /** For sessions with this timeout. */
+    /** Returns the connection settings for sessions with the given timeout. */
     public ConnectionSettings settings(int timeoutMs, boolean readOnly) {
         return new ConnectionSettings(timeoutMs, readOnly, replyBytesMax, tls, login);
     }
@@ -69,7 +69,7 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         }
     }
 
-    /** Decimal, or hexadecimal with 0x, as ZooKeeper takes it. */
+    /** Parses a decimal number, or a hexadecimal number with the prefix 0x, as ZooKeeper does. */
     private static int replyBytesMax(String text) throws Unreadable {
         try {
             return text == null ? REPLY_BYTES_MAX : Math.max(Integer.decode(text.strip()), 1);
