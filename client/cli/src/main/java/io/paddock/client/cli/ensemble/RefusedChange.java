@@ -27,7 +27,7 @@ public final class RefusedChange {
 
     private RefusedChange() {}
 
-    /** A sentence. */
+    /** Returns a sentence that explains why the change was rejected. */
     public static String why(BlockingClient ensemble, Reconfiguration change) throws InterruptedException {
         try {
             return why(ensemble.getConfig().text(), change);
@@ -54,10 +54,10 @@ public final class RefusedChange {
             }
         }
         String shared = sharedAddress(after);
-        return shared != null ? shared : tooFew(after);
+        return shared != null ? shared : tooFewVoters(after);
     }
 
-    /** Returns the first that is no member; null if all are. */
+    /** Adds the server lines to the map. Returns the first invalid line, or null if all lines are valid. */
     private static String put(Map<String, String> members, List<String> lines) {
         for (String line : lines) {
             Matcher member = MEMBER.matcher(line);
@@ -84,7 +84,7 @@ public final class RefusedChange {
         return null;
     }
 
-    private static String tooFew(Map<String, String> members) {
+    private static String tooFewVoters(Map<String, String> members) {
         long voters = members.values().stream()
                 .filter(line -> !OBSERVER.matcher(line).find())
                 .count();
@@ -94,7 +94,7 @@ public final class RefusedChange {
         return voters == 1 ? "One voter would be left, which needs standaloneEnabled=false on all members." : UNKNOWN;
     }
 
-    /** Where other members connect; empty if one of them is malformed. */
+    /** Returns the quorum and election addresses of a server line, or an empty list if any address is malformed. */
     private static List<String> addresses(String line) {
         List<String> all = new ArrayList<>();
         for (String each : line.split(";", -1)[0].split("\\|", -1)) {
