@@ -10,7 +10,10 @@ public record PasswordDetector(Predicate<String> isCommand) {
     /** SHA-1, SHA-256 or SHA-512 in Base64. */
     private static final String HASH = "([a-z0-9+/]{27}=|[a-z0-9+/]{43}=|[a-z0-9+/]{86}==)";
 
-    /** The command, its usual arguments, an {@code auth} ACL entry with an ID, or a {@code digest} entry without a hash. */
+    /**
+     * Matches the {@code addauth} command, its usual arguments, an {@code auth} ACL entry with an ID, or a {@code digest} entry without a
+     * hash.
+     */
     private static final Pattern CREDENTIALS = Pattern.compile("(?i)addauth|digest[\"']?\\s+[^\\s:]+:"
             + "|\\bauth:(?!:[cdrwa]*([\\s,\"']|$))" + "|\\bdigest:(?![^\\s:]*:" + HASH + ":)");
 

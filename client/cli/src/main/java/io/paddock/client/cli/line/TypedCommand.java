@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A command as a person types it at the prompt (specification, cli 4). Unlike {@link Words}, which serves scripts, this parser never drops text.
+ * A command as the user types it at the prompt (specification, cli 4). Unlike {@link Words}, which parses scripts, this parser never drops
+ * text.
  *
- * @param text may span lines inside quotes
- * @param words empty for a comment
+ * @param text the command as typed; it may span several lines inside quotes
+ * @param words the command name and its arguments; empty for a comment
  */
 public record TypedCommand(String text, List<TypedWord> words) {
 
@@ -45,7 +46,7 @@ public record TypedCommand(String text, List<TypedWord> words) {
         return new TypedCommand(text.substring(start, at), List.copyOf(words));
     }
 
-    /** The words without their quotes. */
+    /** Returns the words without their quotes. */
     public List<String> values() {
         return words.stream().map(TypedWord::value).toList();
     }

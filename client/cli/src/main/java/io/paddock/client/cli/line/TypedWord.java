@@ -3,8 +3,8 @@ package io.paddock.client.cli.line;
 /**
  * One word of a {@link TypedCommand}.
  *
- * @param raw as it was typed
- * @param value without its quotes and escapes
+ * @param raw the word as it was typed
+ * @param value the word without its quotes and escapes
  */
 public record TypedWord(String raw, String value, State state) {
 
@@ -12,11 +12,11 @@ public record TypedWord(String raw, String value, State state) {
         COMPLETE,
         /** The closing quote is missing. */
         OPEN,
-        /** Text follows the closing quote, which was probably meant as data. */
+        /** Text follows the closing quote, so the user probably meant that quote as data. */
         AMBIGUOUS
     }
 
-    /** Returns what a person must type to get this value. */
+    /** Returns the text that the user must type to get this value. */
     public static String quote(String value) {
         if (!value.isEmpty() && !isQuote(value.charAt(0)) && endOfWord(value, 0) == value.length()) {
             return value;
@@ -46,17 +46,20 @@ public record TypedWord(String raw, String value, State state) {
         }
         int end = endOfWord(text, at);
         String rest = text.substring(at + 1, end);
-        // Completion closes the quote of a partial path, and the user types on after it.
+        // Tab completion closes the quote of a partial path, and the user continues typing after the quote.
         boolean isPath = text.charAt(start + 1) == '/';
         if (isPath && text.charAt(at - 1) == '/' && rest.endsWith(String.valueOf(quote))) {
-            rest = rest.substring(0, rest.length() - 1); // The user opened the quote, and closes it too.
+            rest = rest.substring(0, rest.length() - 1); // The user has typed a closing quote too.
         }
         boolean continuesPath = isPath && rest.chars().noneMatch(TypedWord::isQuote);
         State state = rest.isEmpty() || continuesPath ? State.COMPLETE : State.AMBIGUOUS;
         return new TypedWord(text.substring(start, end), value + rest, state);
     }
 
-    /** Only such a word has escapes, so that {@code "\\host\share"} and {@code "C:\temp\"} mean the same as in a script. */
+    /**
+     * Returns whether the word contains an escaped quote. Backslashes are escapes only in such a word, so that {@code "\\host\share"} and
+     * {@code "C:\temp\"} mean the same as in a script.
+     */
     private static boolean hasEscapedQuote(String text, int start) {
         int first = text.indexOf('"', start + 1);
         int backslashes = 0;
