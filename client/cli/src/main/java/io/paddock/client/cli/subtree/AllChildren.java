@@ -11,19 +11,19 @@ import java.util.List;
 /** Collects all pages of a znode's children, for the commands that sort them by name. */
 public final class AllChildren {
 
-    /** The heap of a name in a list, without its characters. */
+    /** The heap size of a name in a list, excluding its characters. */
     private static final int NAME_OVERHEAD_BYTES = 56;
 
     private AllChildren() {}
 
-    /** Fails if the names would take more than half of the heap */
+    /** Returns the znode's children. Fails if the names would use more than half of the heap. */
     public static Children of(Client client, String path) throws CommandFailure, InterruptedException {
         try (RequestWindow window = new RequestWindow(client)) {
             return of(client, window, path, 0);
         }
     }
 
-    /** The same for a znode with about this many children, within the window of a larger operation. */
+    /** Returns the children of a znode, using the request window of a larger operation. {@code children} is their approximate number. */
     static Children of(Client client, RequestWindow window, String path, int children)
             throws CommandFailure, InterruptedException {
         long bytesLeft = Runtime.getRuntime().maxMemory() / 2;

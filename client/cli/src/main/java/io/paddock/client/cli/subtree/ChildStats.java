@@ -5,18 +5,18 @@ import io.paddock.client.NodeData;
 import io.paddock.client.compound.Extensions;
 import java.util.Map;
 
-/** Reads the stats of a znode's children in one request, if the server offers that and it saves requests. */
+/** Reads the stats of a znode's children in one request, if the server supports that and the number of children makes it worthwhile. */
 public final class ChildStats {
 
     /** For fewer children, the additional round trip costs more than the pipelined reads that it saves. */
     private static final int CHILDREN_MIN = 16;
 
-    /** More children would take much of the shell's heap, and the response would delay the server's other clients. */
+    /** More children would use much of the shell's heap, and the response would delay the server's other clients. */
     private static final int CHILDREN_MAX = 50_000;
 
     private ChildStats() {}
 
-    /** Returns the children by name. The caller reads those that are missing from the result, which may be all. */
+    /** Returns the children by name. The result may be incomplete or empty; the caller must read the missing children itself. */
     public static Map<String, NodeData> read(Client client, String path, int children, boolean withData)
             throws InterruptedException {
         if (children < CHILDREN_MIN || children > CHILDREN_MAX) {

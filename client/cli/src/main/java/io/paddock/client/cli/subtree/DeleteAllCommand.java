@@ -13,14 +13,14 @@ import io.paddock.common.OpCode;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code deleteall}: deletes a subtree while it lists it, children first, in transactions of many deletions each. What a transaction has deleted
- * stays deleted when a later one fails (specification, cli 7.1).
+ * {@code deleteall}: deletes a subtree while listing it, children first, with many deletions per transaction. If a transaction fails, the
+ * earlier transactions are not undone (specification, cli 7.1).
  */
 public final class DeleteAllCommand implements Command {
 
     private static final int BATCH = 1000;
 
-    /** With {@code -b}, only the default {@code jute.maxbuffer} ends a transaction early. */
+    /** With {@code -b}, a transaction is split early only if it would exceed the default {@code jute.maxbuffer}. */
     private static final int EXPLICIT_BATCH_BYTES = 1_048_000;
 
     private static final CommandSpec SPEC = CommandSpec.of(
@@ -38,7 +38,7 @@ public final class DeleteAllCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int batch = batch(in.value("b"));
         String path = in.path();
-        // To the library, a missing znode is no error.
+        // The library does not report a missing znode as an error.
         if (in.blocking().exists(path).isEmpty()) {
             throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_CHILDREN2, path);
         }

@@ -13,13 +13,16 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** {@code du}: how many znodes and bytes of data each subtree holds. */
+/** {@code du}: shows how many znodes and bytes of data each subtree holds. */
 public final class DuCommand implements Command {
 
-    /** About what a znode takes in a server's heap besides its name and data. Without it, millions of empty znodes would rank last. */
+    /**
+     * The approximate size of a znode in a server's heap, excluding its name and data. Without this overhead, a subtree with millions of
+     * empty znodes would rank last.
+     */
     private static final int ZNODE_BYTES = 100;
 
-    /** The shell's heap for one line of output, without the characters of its path. */
+    /** The size of one output line in the shell's heap, excluding the characters of its path. */
     private static final int LINE_BYTES = 100;
 
     private static final Comparator<Total> TREE_ORDER = (one, other) -> comparePaths(one.path, other.path);

@@ -12,7 +12,7 @@ import java.io.StringReader;
 /**
  * Reads an export as a sequence of JSON objects, each on one line or on several. Every error names its line.
  *
- * <p>Owned by the thread that reads.
+ * <p>Owned by the reading thread.
  */
 final class ExportReader implements AutoCloseable {
 
@@ -20,7 +20,7 @@ final class ExportReader implements AutoCloseable {
     private final JsonParser json;
     private final ExportHeader header;
 
-    /** The line in which the current znode starts; 0 outside a znode. */
+    /** The line on which the current znode starts; 0 outside a znode. */
     private int firstLine;
 
     private ExportReader(LineFile lines) throws IOException {
@@ -62,7 +62,7 @@ final class ExportReader implements AutoCloseable {
         }
     }
 
-    /** Returns the error for the znode that was read last. */
+    /** Returns an exception that reports a problem with the znode that was read last. */
     IOException error(String problem) {
         return new IOException("line " + firstLine + ": " + problem);
     }
@@ -72,7 +72,8 @@ final class ExportReader implements AutoCloseable {
         if (e instanceof JsonEOFException) {
             problem = "the file ends inside a JSON object; it may be truncated";
         } else if (e instanceof JsonProcessingException syntax) {
-            // The parser's own locations do not count blank lines, and a user cannot enable its features.
+            // Remove the parser's locations, which skip blank lines, and its hints about features that the user cannot
+            // enable.
             problem = "invalid JSON: "
                     + syntax.getOriginalMessage()
                             .replaceFirst(
@@ -84,7 +85,7 @@ final class ExportReader implements AutoCloseable {
         return new IOException("line " + line + ": " + problem + start, e);
     }
 
-    /** Returns the bytes that were read. */
+    /** Returns the number of bytes read so far. */
     long position() {
         return lines.position();
     }
@@ -94,7 +95,7 @@ final class ExportReader implements AutoCloseable {
         json.close();
     }
 
-    /** Never returns text of two lines in one call, so the parser is always in the line that was read last. */
+    /** Returns text from at most one line per call, so that the parser's position is always on the line that was read last. */
     private final class LineByLine extends Reader {
 
         private Reader line = Reader.nullReader();

@@ -11,25 +11,25 @@ import java.security.NoSuchAlgorithmException;
  * Checks a whole export before the import writes anything: every znode is valid, and no child comes before a parent that has to be
  * created. A parent may be missing from the file, because the server may have it.
  *
- * <p>The check remembers a hash of each path. If the hashes do not fit into the heap, it divides them into shares and reads the file once for each
- * share. The rule concerns a single path, so a pass can ignore the paths of the other shares.
+ * <p>The check remembers a hash of each path. If the hashes do not fit into the heap, it partitions them and reads the file once for each
+ * partition. The ordering rule can be checked for each path separately, so a pass can ignore the paths of the other partitions.
  *
- * <p>Owned by the thread that imports.
+ * <p>Owned by the importing thread.
  */
 final class ImportCheck {
 
-    /** The lowest bit of a slot. It marks a path that has appeared only as the parent of another. */
+    /** The lowest bit of a slot. It marks a path that has appeared only as the parent of another path. */
     private static final long ONLY_PARENT = 1;
 
-    /** The place to which the export is imported. */
+    /** The subtree into which the export is imported. */
     interface Destination {
-        /** The path is that of a line. */
+        /** Returns whether the znode already exists at the destination. The path is given as it appears in the export. */
         boolean has(String path) throws InterruptedException;
     }
 
     private final Destination destination;
-    private final int share;
-    private final int shares;
+    private final int partition;
+    private final int partitions;
     private final long slotsMax;
     private final MessageDigest digest;
 
@@ -38,10 +38,10 @@ final class ImportCheck {
 
     private int used;
 
-    private ImportCheck(Destination destination, int share, int shares, long slotsMax) {
+    private ImportCheck(Destination destination, int partition, int partitions, long slotsMax) {
         this.destination = destination;
-        this.share = share;
-        this.shares = shares;
+        this.partition = partition;
+        this.partitions = partitions;
         this.slotsMax = slotsMax;
         try {
             this.digest = MessageDigest.getInstance("SHA-256");
@@ -50,7 +50,7 @@ final class ImportCheck {
         }
     }
 
-    /** @throws IOException with the line and the cause, if the file is invalid */
+    /** @throws IOException if the file is invalid; the message has the line number and the cause */
     static void run(ImportFile file, Destination destination, Output output) throws IOException, InterruptedException {
         run(file, destination, output, Math.min(Runtime.getRuntime().maxMemory() / 3 / Long.BYTES, 1 << 30));
     }
@@ -59,14 +59,14 @@ final class ImportCheck {
             throws IOException, InterruptedException {
         Progress progress = new Progress(output, "check");
         try {
-            int shares = 1;
-            int share = 0;
-            while (share < shares) {
-                if (new ImportCheck(destination, share, shares, slotsMax).pass(file, progress)) {
-                    share++;
+            int partitions = 1;
+            int partition = 0;
+            while (partition < partitions) {
+                if (new ImportCheck(destination, partition, partitions, slotsMax).pass(file, progress)) {
+                    partition++;
                 } else {
-                    shares *= 2;
-                    share = 0;
+                    partitions *= 2;
+                    partition = 0;
                 }
             }
         } finally {
@@ -74,13 +74,13 @@ final class ImportCheck {
         }
     }
 
-    /** Returns false if the share is too large. */
+    /** Reads the file once and checks one partition. Returns false if the partition does not fit into the hash table. */
     private boolean pass(ImportFile file, Progress progress) throws IOException, InterruptedException {
         long fileBytes = file.size();
         long znodes = 0;
         try (ExportReader export = file.read()) {
             for (ExportedNode node = export.next(); node != null; node = export.next()) {
-                if (!makeSpace()) {
+                if (!ensureCapacity()) {
                     return false;
                 }
                 check(node.path(), export);
@@ -98,10 +98,10 @@ final class ImportCheck {
         putIfAbsent(path.substring(0, Math.max(1, path.lastIndexOf('/'))), ONLY_PARENT);
     }
 
-    /** Returns the earlier slot of the path, or 0 if there is none or the path belongs to another share. */
+    /** Adds the path unless it is present. Returns the previous value of its slot, or 0 if the path is new or belongs to another partition. */
     private long putIfAbsent(String path, long mark) {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest(path.getBytes(StandardCharsets.UTF_8)));
-        if (Math.floorMod(hash.getInt(), shares) != share) {
+        if (Math.floorMod(hash.getInt(), partitions) != partition) {
             return 0;
         }
         long key = (hash.getLong() | Long.MIN_VALUE) & ~ONLY_PARENT; // Never 0.
@@ -122,8 +122,8 @@ final class ImportCheck {
         return index;
     }
 
-    /** Keeps a quarter of the slots free. Returns false if the table may not grow. */
-    private boolean makeSpace() {
+    /** Grows the table to keep a quarter of the slots free. Returns false if the table would exceed its size limit. */
+    private boolean ensureCapacity() {
         if (used < slots.length / 4 * 3) {
             return true;
         } else if (2L * slots.length > slotsMax) {

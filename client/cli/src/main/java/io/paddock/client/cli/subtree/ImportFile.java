@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The file of an import, which is read more than once. It stays open, so an editor that replaces it after the check changes nothing. A pipe is
- * first copied to a temporary file that only its owner can read.
+ * The input file of an import, which is read more than once. It stays open, so the import is not affected if an editor replaces the file
+ * after the check. A pipe is first copied to a temporary file that only its owner can read.
  *
- * <p>Owned by the thread that imports.
+ * <p>Owned by the importing thread.
  */
 final class ImportFile implements AutoCloseable {
 
@@ -49,7 +49,10 @@ final class ImportFile implements AutoCloseable {
         }
     }
 
-    /** On Unix the temporary file has no name once it is open, so it does not outlive a process that is killed. */
+    /**
+     * Writes the export to a temporary file. On Unix the file is unlinked as soon as it is open, so a killed process does not leave it
+     * behind.
+     */
     static ImportFile of(SubtreeImport.Export export) throws IOException {
         Path file = Path.of(System.getProperty("java.io.tmpdir"), "zkcli-import-" + UUID.randomUUID());
         FileChannel copy = FileChannel.open(
@@ -76,7 +79,7 @@ final class ImportFile implements AutoCloseable {
         }
     }
 
-    /** Starts at the beginning. The previous reader must not be used again. */
+    /** Returns a reader that starts at the beginning of the file. The previous reader must not be used again. */
     ExportReader read() throws IOException {
         return ExportReader.open(new FilterInputStream(Channels.newInputStream(channel.position(0))) {
             @Override

@@ -25,10 +25,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Raises the sequence counters and data versions of imported znodes to those in the file, or predicts in a dry run where that will fail. A znode is
- * raised after its children are created: each create advances the counter, and the server deletes an empty container whose counter is above 0.
+ * Raises the sequence counters and data versions of imported znodes to the values in the file. In a dry run, it predicts where that will
+ * fail. A znode's numbers are raised after its children are created, because each create advances the counter, and the server deletes an
+ * empty container whose counter is above 0.
  *
- * <p>Owned by the thread that imports.
+ * <p>Owned by the importing thread.
  */
 final class ImportedNumbers {
 
@@ -37,10 +38,13 @@ final class ImportedNumbers {
     private static final int STEP_PERMISSIONS = Acl.CREATE | Acl.DELETE;
     private static final String UNSUPPORTED = "the server or its leader runs ZooKeeper or an earlier release";
 
-    /** Only a dry run uses {@code current} and {@code permissions}. */
+    /** A znode's target sequence counter and data version. Only a dry run uses {@code current} and {@code permissions}. */
     private record Note(Numbers wanted, Numbers current, int permissions) {}
 
-    /** A problem is empty if the number is high enough now. */
+    /**
+     * An attempt to raise one znode's numbers. {@code sequenceProblem} and {@code versionProblem} are empty if the number is now high
+     * enough.
+     */
     private record Attempt(
             String path,
             Note note,
@@ -76,7 +80,7 @@ final class ImportedNumbers {
     }
 
     /**
-     * Notes a znode whose numbers may be too low.
+     * Records a znode whose numbers may be too low.
      *
      * @param acl null if the znode keeps the ACL that it has on the server
      */
@@ -91,7 +95,7 @@ final class ImportedNumbers {
         }
     }
 
-    /** Notes the parent of the export's root, which may have been deleted and created again. */
+    /** Records the parent of the export's root, because the parent may have been deleted and created again. */
     void noteParentOf(String root, int nextSequence) throws InterruptedException {
         Optional<Stat> stat = orIfRefused(client.exists(Step.parentOf(root)), Optional.empty());
         if (stat.isPresent()) {
@@ -103,7 +107,7 @@ final class ImportedNumbers {
         return notes.size() >= NOTES_MAX;
     }
 
-    /** Raises the numbers of the znodes that have all their children. The others stay noted. */
+    /** Raises the numbers of the znodes whose children have all been imported. The other znodes remain for a later call. */
     void raiseAll(Predicate<String> isFinished) throws InterruptedException {
         List<Attempt> attempts = new ArrayList<>();
         for (String path : notes.keySet().stream().filter(isFinished).toList()) {
@@ -127,11 +131,11 @@ final class ImportedNumbers {
             return completedFuture(new Numbers(
                     note.current.nextSequence() + counters.plannedCreatesBelow(path), note.current.dataVersion()));
         }
-        // The import has reported why a znode is missing, so that one counts as done.
+        // A missing znode counts as done, because the import has already reported why it is missing.
         return window.stat(path).thenApply(found -> found.map(Numbers::of).orElse(note.wanted));
     }
 
-    /** Where the server lacks the request or refuses it, ordinary writes may close the gap. */
+    /** If the server does not support the request or refuses it, {@link SequenceCounters} may advance the counter with ordinary writes. */
     private void finishSequence(Attempt attempt) throws InterruptedException {
         int wanted = attempt.note.wanted.nextSequence();
         Optional<String> problem = await(attempt.sequenceProblem);
@@ -171,7 +175,7 @@ final class ImportedNumbers {
                 : completedFuture(Optional.empty());
     }
 
-    /** The leader refuses while another client's write to the znode is uncommitted. */
+    /** Retries after {@code BAD_VERSION}, because the leader refuses the request while another client's write to the znode is uncommitted. */
     private CompletableFuture<Optional<String>> raiseVersion(String path, Note note, int current, int attempts) {
         if (!isAbove(note.wanted.dataVersion(), current)) {
             return completedFuture(Optional.empty());
@@ -200,10 +204,13 @@ final class ImportedNumbers {
                 : Optional.of("its ACL may deny the change; authenticate as a user with all permissions");
     }
 
-    /** Estimates what an ACL grants to this client. Only the server can match address ranges and the rules of custom schemes. */
+    /**
+     * Estimates the permissions that an ACL grants to this client. Only the server can match address ranges and the rules of custom
+     * schemes.
+     */
     private int permissions(String path, List<Acl> acl) throws InterruptedException {
-        if (identities
-                == null) { // ZooKeeper before 3.7 closes the connection on a whoAmI. Unknown identities match all.
+        if (identities == null) {
+            // ZooKeeper before 3.7 closes the connection on whoAmI. If the identities are unknown, every entry matches.
             identities = supported ? orIfRefused(client.whoAmI(), List.of()) : List.of();
         }
         int granted = identities.stream().anyMatch(own -> own.scheme().equals("super")) ? Acl.ALL : 0;

@@ -16,13 +16,13 @@ import java.util.Set;
 /**
  * Reads the fields of one JSON object. Each error names the field, its value and what was expected.
  *
- * <p>Owned by the thread that reads.
+ * <p>Owned by the reading thread.
  */
 final class JsonFields {
 
     private static final int QUOTED_CHARS_MAX = 80;
 
-    /** Tools that keep numbers as doubles write larger ones inexactly. */
+    /** Tools that store numbers as doubles lose precision above this value. */
     private static final long EXACT_MAX = 1L << 53;
 
     private final JsonParser json;
@@ -30,7 +30,7 @@ final class JsonFields {
     private final Map<String, Integer> skippedLines = new LinkedHashMap<>();
     private String name;
 
-    /** An error that shows only after the parser has left its line. */
+    /** A misspelled field name. It is detected only after the parser has left the field's line, so the exception carries the line number. */
     static final class Misspelling extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -42,7 +42,7 @@ final class JsonFields {
         }
     }
 
-    /** The parser is at the start of the object. */
+    /** The parser must be at the start of the object. */
     JsonFields(JsonParser json) {
         this.json = json;
     }
@@ -73,7 +73,7 @@ final class JsonFields {
             throw invalid(expected);
         }
         String text = json.getText();
-        // UTF-8 cannot encode half a pair, and Java would store a question mark.
+        // UTF-8 cannot encode half of a surrogate pair, and Java would store a question mark.
         if (text.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
             throw new IOException(
                     quote(name) + " has half of a surrogate pair, such as \\ud83d; expected Unicode text");
@@ -81,12 +81,12 @@ final class JsonFields {
         return text;
     }
 
-    /** Also accepts a number or a boolean, as it is written. */
+    /** Returns a string, a number or a boolean as text. */
     String scalar(String expected) throws IOException {
         return json.currentToken().isNumeric() || json.currentToken().isBoolean() ? json.getText() : text(expected);
     }
 
-    /** Drops a fraction. */
+    /** Returns a time in ms, without its fractional part. */
     long time() throws IOException {
         if (!json.currentToken().isNumeric() || Math.abs(json.getDoubleValue()) > 0x1p63) {
             throw invalid("a time in milliseconds");
@@ -135,13 +135,13 @@ final class JsonFields {
         json.skipChildren();
     }
 
-    /** Also remembers the field and its line for {@link #rejectMisspellings}. */
+    /** Skips an unknown field, and records its name and line for {@link #rejectMisspellings}. */
     void skip(int line) throws IOException {
         skippedLines.putIfAbsent(name, line);
         skip();
     }
 
-    /** Call at the end of the object. Fails if one of these fields is absent and a skipped field nearly has its name. */
+    /** Fails if one of the given fields is absent and a skipped field has almost the same name. Must be called at the end of the object. */
     void rejectMisspellings(String... optional) throws IOException {
         for (String other : skippedLines.keySet()) {
             for (String field : optional) {
@@ -155,7 +155,7 @@ final class JsonFields {
         }
     }
 
-    /** Allows one missing, extra or swapped letter. A replaced letter often makes another word, such as "date". */
+    /** Allows one missing, extra or swapped letter. A replaced letter is not allowed, because it often makes another word, such as "date". */
     private static boolean resembles(String name, String field) {
         int same = Arrays.mismatch(name.toCharArray(), field.toCharArray());
         if (same < 0) {

@@ -27,22 +27,24 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Advances sequence counters on any server: transactions create and delete a child, once per step. The whole import has one budget of steps.
+ * Advances sequence counters in a way that works on any server. Each step creates and deletes a child in a transaction. The whole import
+ * has one budget of steps.
  *
- * <p>The budget goes first to counters that are below the number of an imported child. A sequential create that reaches such a name fails for ever,
- * because a failed create does not advance the counter. The rest goes to the file's counters that the server did not raise. In both groups the
- * smallest gaps come first, and a gap is closed completely or not at all. The console's {@code sequence.js} has the same rules.
+ * <p>The budget is spent first on counters that are below the number of an imported child. A sequential create that reaches such a name
+ * fails forever, because a failed create does not advance the counter. The rest is spent on the counters from the file that the server did
+ * not raise. In both groups the smallest gaps come first, and a gap is closed completely or not at all. The console's {@code sequence.js}
+ * has the same rules.
  *
- * <p>Owned by the thread that imports.
+ * <p>Owned by the importing thread.
  */
 final class SequenceCounters {
 
-    /** Names count as sequential only until the gaps between their numbers add up to more. */
+    /** Names count as sequential only as long as the gaps between their numbers add up to at most this value. */
     private static final int GAP_MAX = 1_000_000;
 
     private static final int DIGITS = 10;
 
-    /** Numbers from here on are usually Unix times, and get no warning. */
+    /** Numbers of this size or larger are usually Unix timestamps, and cause no warning. */
     private static final int TIMES_MIN = 1_000_000_000;
 
     private static final int PARENTS_MAX = 10_000;
@@ -52,13 +54,13 @@ final class SequenceCounters {
     private static final class Counter {
         final String path;
 
-        /** The numbers of the children, by their multiple of {@link #GAP_MAX}. A counter advances past a whole range, or not into it. */
+        /** The children's numbers, grouped into ranges of {@link #GAP_MAX}. A counter advances past a whole range or does not enter it. */
         final SortedMap<Integer, IntSummaryStatistics> ranges = new TreeMap<>();
 
         long value;
         long pastNames;
 
-        /** The file's counter and why the server did not raise it; 0 and null if no steps are needed for it. */
+        /** The counter in the file, and why the server did not raise it to that value; 0 and null if it needs no steps. */
         long wanted;
 
         String whyNotRaised;
@@ -66,7 +68,7 @@ final class SequenceCounters {
         /** Why the server refused a step, or null. */
         String refusal;
 
-        // What a dry run would have done.
+        // In a dry run: the changes that a real import would have made.
         int plannedCreates;
         long plannedRaise;
 
@@ -93,7 +95,7 @@ final class SequenceCounters {
         this.dry = dry;
     }
 
-    /** Notes an imported znode. Every parent gets an entry, so that {@link #isFull} is the same in a dry run. */
+    /** Records an imported znode. Every parent gets an entry, so that {@link #isFull} has the same result in a dry run. */
     void note(String path) {
         Counter parent = counterOf(Step.parentOf(path));
         String digits = path.substring(Math.max(0, path.length() - DIGITS));
@@ -111,12 +113,12 @@ final class SequenceCounters {
         counter.whyNotRaised = why;
     }
 
-    /** A dry run would create this znode. */
+    /** Called in a dry run for each znode that a real import would create. */
     void onPlannedCreate(String path) {
         counterOf(Step.parentOf(path)).plannedCreates++;
     }
 
-    /** A dry run expects the server to raise this counter. */
+    /** Called in a dry run for each counter that the server is expected to raise. */
     void onPlannedRaise(String path, int wanted) {
         counterOf(path).plannedRaise = wanted;
     }
@@ -129,15 +131,16 @@ final class SequenceCounters {
         return counters.computeIfAbsent(path, Counter::new);
     }
 
-    /** Whether the notes take so much memory that {@link #advanceAll} is due. */
+    /** Returns whether the recorded counters use so much memory that {@link #advanceAll} should be called. */
     boolean isFull() {
         return counters.size() >= PARENTS_MAX;
     }
 
     /**
-     * Advances the counters of the znodes that have all their children, and forgets them. A dry run only counts the steps.
+     * Advances the counters of the znodes whose children have all been imported, and removes their entries. A dry run only counts the
+     * steps.
      *
-     * @param nameWarnings receives the warnings about names that only may be sequential
+     * @param nameWarnings receives the warnings about names that look sequential but may not be
      */
     void advanceAll(Predicate<String> isFinished, Consumer<String> warnings, Consumer<String> nameWarnings)
             throws InterruptedException {
@@ -204,7 +207,7 @@ final class SequenceCounters {
         long names = 0;
         for (IntSummaryStatistics range : counter.ranges.values()) {
             if (counter.refusal == null && range.getMin() - counter.value - names > GAP_MAX) {
-                // A name far above the file's own counter is no sequence number. It may be a hash.
+                // A number far above the counter in the file is not a sequence number. It may be a hash.
                 if (range.getMin() < TIMES_MIN && counts.lacksNumbers) {
                     warnings.accept(tooFar(counter.path, counter.pastNames, range.getMin()));
                 }
@@ -236,7 +239,7 @@ final class SequenceCounters {
             long target = targetOf.applyAsLong(counter);
             long steps = target - counter.value;
             if (steps > budget - counts.counterSteps) {
-                await(inFlight); // Refused steps return to the budget.
+                await(inFlight); // Refused steps are refunded to the budget.
                 if (steps > budget - counts.counterSteps) {
                     return;
                 }
@@ -271,7 +274,7 @@ final class SequenceCounters {
             return;
         }
         String scratch = Step.join(counter.path, scratchName);
-        // The path is in the create, in its response and in the delete.
+        // The path appears three times: in the create, in its response and in the delete.
         long stepBytes = 3 * RequestWindow.bytesOf(client.chroot() + scratch, 0);
         long steps = Math.min(target - counter.value, Math.max(1, TRANSACTION_BYTES / stepBytes));
         result.after(window.send(steps * stepBytes, () -> client.commit(createAndDelete(scratch, steps))), done -> {

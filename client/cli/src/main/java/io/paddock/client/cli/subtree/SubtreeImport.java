@@ -7,16 +7,16 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * The shell's {@code import}, for a program that makes the export itself.
+ * The shell's {@code import}, for use by a program that produces the export itself.
  *
  * @param output receives progress and the reasons for refused znodes
- * @param root where the export's root goes
+ * @param root the destination path of the export's root
  * @param counterSteps how often the whole import may create and delete a child to advance sequence counters
  */
 public record SubtreeImport(
         Client client, Output output, String root, boolean overwrite, boolean dryRun, long counterSteps) {
 
-    /** The default budget. It causes roughly 125 MB of transaction log. */
+    /** The default for {@code counterSteps}. That many steps write roughly 125 MB of transaction log. */
     public static final long COUNTER_STEPS = 1_000_000;
 
     /** Writes an export. It may close the stream. */
@@ -30,13 +30,13 @@ public record SubtreeImport(
     }
 
     /**
-     * Each znode of the export counts once in the first five numbers.
+     * The result of an import. Each znode of the export is counted in exactly one of the first five components.
      *
-     * @param numberWarnings the warnings about sequence counters and data versions that may stay too low
-     * @param lacksNumbers the export has no counters and versions
-     * @param numberNotes the raised versions and the steps, as lines for the user
-     * @param replaceable overwriting would help with some refused znode
-     * @param denied some znode was refused for a missing permission
+     * @param numberWarnings the number of warnings about sequence counters and data versions that may remain too low
+     * @param lacksNumbers true if the export has no sequence counters and data versions
+     * @param numberNotes lines for the user that report the raised versions and the counter steps
+     * @param replaceable true if overwriting would let at least one refused znode be imported
+     * @param denied true if at least one znode was refused for a missing permission
      */
     public record Counts(
             long created,
@@ -52,7 +52,7 @@ public record SubtreeImport(
             boolean replaceable,
             boolean denied) {}
 
-    /** Writes nothing unless the whole export has arrived and is valid. */
+    /** Runs the import. Writes no znode unless the export is complete and valid. */
     public Counts run(Export export, Preview preview) throws IOException, InterruptedException {
         try (ImportFile source = ImportFile.of(export)) {
             ImportRun run = new ImportRun(client, output, root, overwrite, dryRun, counterSteps);
