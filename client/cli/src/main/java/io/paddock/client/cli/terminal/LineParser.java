@@ -14,7 +14,7 @@ final class LineParser implements Parser {
 
     private final boolean interactive;
 
-    /** @param interactive false if lines follow the rules of scripts */
+    /** @param interactive false if lines are parsed by the rules for scripts */
     LineParser(boolean interactive) {
         this.interactive = interactive;
     }
@@ -74,7 +74,7 @@ final class LineParser implements Parser {
                 return raw; // JLine erases this many characters before it shows a menu.
             }
             String quoted = TypedWord.quote(text);
-            // By the rules of scripts, a path cannot continue after its closing quote.
+            // In a script, a path cannot continue after its closing quote.
             boolean staysOpen = !interactive && !complete && !quoted.equals(text);
             return staysOpen ? quoted.substring(0, quoted.length() - 1) : quoted;
         }

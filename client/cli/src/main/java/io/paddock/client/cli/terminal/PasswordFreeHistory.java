@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import org.jline.reader.impl.history.DefaultHistory;
 
 /**
- * A history that saves no entry that may hold a password. Such an entry stays in memory, so that the user can correct a typo.
- * Owned by the thread that executes lines.
+ * A command history that does not save entries that may hold a password. Such an entry stays in memory, so that the user can correct a
+ * typo. Owned by the thread that executes commands.
  *
- * <p>JLine's {@code HISTORY_IGNORE} cannot do this: it knows only {@code *}, which matches no line break of a paste.
+ * <p>JLine's {@code HISTORY_IGNORE} cannot do this: its only wildcard is {@code *}, which does not match the line breaks in pasted text.
  */
 final class PasswordFreeHistory extends DefaultHistory {
 
@@ -41,7 +41,7 @@ final class PasswordFreeHistory extends DefaultHistory {
      * Removes the entries that this class would not have saved. It overwrites the file in place, because a replacement would leave
      * the passwords under the file's other hard links, and fails in a read-only directory or for a file mounted into a container.
      *
-     * @param exclusive false if other programs may share the file; then unrecognized lines stay
+     * @param exclusive false if other programs may share the file; unrecognized lines are then kept
      */
     void clean(Path file, boolean exclusive) throws IOException {
         if (!Files.isRegularFile(file)) {
@@ -55,7 +55,7 @@ final class PasswordFreeHistory extends DefaultHistory {
             channel.lock(); // Another shell may be starting. Closing the channel releases the lock.
             byte[] old = Channels.newInputStream(channel).readAllBytes();
             byte[] kept = withoutPasswords(old, exclusive);
-            // The padding ensures that a kill before the truncation leaves only empty lines, and no part of an entry.
+            // With the padding, a kill before the truncation leaves only empty lines and no partial entry.
             byte[] padded = Arrays.copyOf(kept, old.length);
             Arrays.fill(padded, kept.length, padded.length, (byte) '\n');
             ByteBuffer bytes = ByteBuffer.wrap(padded);
