@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Counts and times what clients do. Clients with the same name share their meters:
+ * Records metrics for the requests and sessions of clients. Clients with the same name share their meters:
  *
  * <table>
  *   <caption>The meters, each with the tag {@code client}</caption>
@@ -28,13 +28,13 @@ import java.util.function.Consumer;
  *   <tr><th>{@code paddock.client.sessions.expired}</th><td>sessions that were lost, with their ephemeral znodes</td></tr>
  * </table>
  *
- * <p>Any thread may use it.
+ * <p>Thread-safe.
  */
 public final class ClientMetrics implements RequestListener, SessionListener {
 
     /**
-     * The number of connected clients, by registry and name. A registry keeps only the first gauge with the same name and tags, so
-     * all instances must update the state behind that gauge. Guarded by itself.
+     * The number of connected clients, by registry and name. A registry keeps only the first gauge with the same name and tags, so all
+     * instances must update the state behind that gauge. Guarded by the map's monitor.
      */
     private static final Map<MeterRegistry, Map<String, AtomicInteger>> CONNECTED_CLIENTS = new WeakHashMap<>();
 
@@ -43,7 +43,7 @@ public final class ClientMetrics implements RequestListener, SessionListener {
     private final Counter lost;
     private final Counter expired;
     private final AtomicInteger connectedClients;
-    /** For an application that registers this object as a listener itself, instead of calling {@link #on}. */
+    /** Used if the application registers this object as a listener itself, instead of calling {@link #on}. */
     private final SessionListener ownSession = new SessionMeters();
 
     /**
@@ -74,7 +74,7 @@ public final class ClientMetrics implements RequestListener, SessionListener {
                 .register(registry);
     }
 
-    /** Measures every client that this builder opens. */
+    /** Records metrics for every client that the builder opens, and returns the builder. */
     public ClientBuilder on(ClientBuilder builder) {
         return builder.requestListener(this).listenerPerClient(SessionMeters::new);
     }

@@ -12,12 +12,12 @@ final class Operations {
 
     private Operations() {}
 
-    /** Such as {@code get_data}: there are some thirty. */
+    /** Returns the operation's tag value, such as {@code get_data}. There are about 30 different values. */
     static String name(OpCode operation) {
         return operation.name().toLowerCase(Locale.ROOT);
     }
 
-    /** @param failure null for none */
+    /** Returns the outcome's tag value. The failure is null if the request succeeded. */
     static String outcome(Throwable failure) {
         if (failure == null) {
             return "ok";
