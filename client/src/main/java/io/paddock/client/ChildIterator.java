@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CancellationException;
 
-/** Iterates over the names of all pages, and holds one page at a time. Owned by the thread that iterates. */
+/** Iterates over the names of a znode's children, and holds one page of them at a time. Owned by the iterating thread. */
 final class ChildIterator implements Iterator<String> {
 
     private final BlockingClient client;

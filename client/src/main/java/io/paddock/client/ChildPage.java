@@ -5,21 +5,22 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Some children of a znode; see {@link Client#getChildPage}.
+ * One page of a znode's children; see {@link Client#getChildPage}.
  *
  * @param names the names without the path; unmodifiable, and possibly empty on any page
  * @param stat the parent's stat when this page was read
- * @param next null on the last page
+ * @param next the cursor for the next page; null on the last page
  */
 public record ChildPage(List<String> names, Stat stat, Cursor next) {
 
-    /** The position after a page. It holds nothing on the server. */
+    /** The position after a page. It holds no resources on the server. */
     @FunctionalInterface
     public interface Cursor {
 
         /**
-         * Reads the next page. May be called again after a failure. Fails with {@code NO_NODE} if the parent was deleted, even if it exists again.
-         * Fails with {@code CONNECTION_LOSS} while the client is connected to a server without paging; a new listing works there.
+         * Reads the next page. May be called again after a failure. Fails with {@code NO_NODE} if the parent was deleted, even if it exists
+         * again. Fails with {@code CONNECTION_LOSS} while the client is connected to a server without paging. On such a server, start a new
+         * listing instead.
          */
         CompletableFuture<ChildPage> read();
     }

@@ -15,12 +15,12 @@ final class MemberFollower implements SessionListener, Watcher {
     private static final String MEMBER = "server.";
 
     private final boolean tls;
-    /** Null until it begins. */
+    /** Null until {@link #follow} is called. */
     private volatile Client client;
 
-    private volatile Consumer<String> wanted;
-    /** Whether a change would be heard. */
-    private volatile boolean watches;
+    private volatile Consumer<String> serverListConsumer;
+    /** True while the watch on the configuration is set, or the request that sets it is in flight. */
+    private volatile boolean watchSet;
 
     private String servers = "";
 
@@ -28,9 +28,13 @@ final class MemberFollower implements SessionListener, Watcher {
         this.tls = tls;
     }
 
-    /** @param members told where to try first from now on */
+    /**
+     * Starts to follow the membership, and returns the client.
+     *
+     * @param members receives each new list of servers that the client should try first
+     */
     Client follow(Client opened, Consumer<String> members) {
-        wanted = members;
+        serverListConsumer = members;
         client = opened;
         read();
         return opened;
@@ -38,40 +42,43 @@ final class MemberFollower implements SessionListener, Watcher {
 
     @Override
     public void onSession(SessionState state) {
-        if (state.isConnected() && client != null && !watches) {
+        if (state.isConnected() && client != null && !watchSet) {
             read();
         }
     }
 
     @Override
     public void onEvent(WatchEvent event) {
-        watches = false;
-        if (event.kind() != WatchEvent.Kind.WATCH_ENDED) { // Else it reads again when there is a new session.
+        watchSet = false;
+        if (event.kind() != WatchEvent.Kind.WATCH_ENDED) { // After WATCH_ENDED, the next session triggers the read.
             read();
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // It has looked at both ends of it.
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback handles success and failure.
     private void read() {
-        watches = true;
+        watchSet = true;
         client.getConfig(this).whenComplete((config, failure) -> {
             if (failure == null) {
-                take(config.text());
+                onConfig(config.text());
             } else {
-                watches = false;
+                watchSet = false;
             }
         });
     }
 
-    private void take(String members) {
-        String now = clientAddresses(members, tls);
-        if (!now.isEmpty() && !now.equals(servers)) {
-            servers = now;
-            wanted.accept(now);
+    private void onConfig(String members) {
+        String newServers = clientAddresses(members, tls);
+        if (!newServers.isEmpty() && !newServers.equals(servers)) {
+            servers = newServers;
+            serverListConsumer.accept(newServers);
         }
     }
 
-    /** Empty if there are none, or if not all members say it. */
+    /**
+     * Returns the members' client addresses, separated by commas. The result is empty if there are no members, or if any member has no
+     * client address.
+     */
     static String clientAddresses(String members, boolean tls) {
         List<String> addresses = new ArrayList<>();
         for (String line :
@@ -81,19 +88,19 @@ final class MemberFollower implements SessionListener, Watcher {
             if (parts.length <= part || parts[part].isBlank()) {
                 return "";
             }
-            addresses.add(reachable(parts[part].strip(), parts[0].strip()));
+            addresses.add(reachableAddress(parts[part].strip(), parts[0].strip()));
         }
         return String.join(",", addresses);
     }
 
-    /** Who listens everywhere is found where the other members find it. */
-    private static String reachable(String clients, String member) {
-        int colon = clients.lastIndexOf(':');
-        String host = colon < 0 ? "0.0.0.0" : clients.substring(0, colon);
-        boolean everywhere = host.equals("0.0.0.0") || host.equals("[0:0:0:0:0:0:0:0]") || host.equals("[::]");
-        String first = member.startsWith("[")
+    /** Replaces a wildcard client address with the host of the member's quorum address. */
+    private static String reachableAddress(String clientAddress, String member) {
+        int colon = clientAddress.lastIndexOf(':');
+        String host = colon < 0 ? "0.0.0.0" : clientAddress.substring(0, colon);
+        boolean isWildcard = host.equals("0.0.0.0") || host.equals("[0:0:0:0:0:0:0:0]") || host.equals("[::]");
+        String quorumHost = member.startsWith("[")
                 ? member.substring(0, member.indexOf(']') + 1)
                 : member.substring(0, member.indexOf(':'));
-        return everywhere ? first + ":" + clients.substring(colon + 1) : clients;
+        return isWildcard ? quorumHost + ":" + clientAddress.substring(colon + 1) : clientAddress;
     }
 }

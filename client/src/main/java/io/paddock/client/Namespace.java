@@ -6,13 +6,17 @@ import java.util.Objects;
 import java.util.concurrent.Flow;
 
 /**
- * Translates the values that contain paths. An inner path is relative to the namespace; an outer path is that of the client behind the view.
+ * Translates the values that contain paths. An inner path is relative to the namespace; an outer path is the path that the underlying
+ * client uses.
  *
  * @param root a valid path, or {@code ""} instead of {@code /}
  */
 record Namespace(String root) {
 
-    /** Equal for equal watchers, because the client notifies a watcher once per event and finds it again to forget it. */
+    /**
+     * Wraps a watcher. Wrappers of equal watchers are equal, because the client uses equality to notify a watcher once per event and to
+     * remove it.
+     */
     private record OuterWatcher(Namespace namespace, Watcher watcher) implements Watcher {
 
         @Override
@@ -106,7 +110,7 @@ record Namespace(String root) {
         return path.startsWith(root) && (path.length() == root.length() || path.charAt(root.length()) == '/');
     }
 
-    /** Leaves null and the paths of the namespace's ancestors as they are. */
+    /** Returns the path relative to the namespace. Null and the paths of the namespace's ancestors are returned unchanged. */
     String inner(String path) {
         if (path == null || !holds(path)) {
             return path;

@@ -42,7 +42,7 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
     @Override
     public CompletableFuture<Created> create(NewNode node) {
         if (node.isProtected()) {
-            return Creates.create(this, node); // The future that the caller may abandon must be the one that cleans up.
+            return Creates.create(this, node); // The caller must get the future that cleans up on cancellation.
         }
         NewNode outer = namespace.outer(node);
         if (outer.path().equals(namespace.root())) {
@@ -53,7 +53,10 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
         return inner(client.create(outer), namespace::inner);
     }
 
-    /** The caller's request follows without waiting, and so keeps its place in the order. It also reports any problem. */
+    /**
+     * Creates the namespace's znode and its ancestors. The caller's request is sent without waiting for these creates, so it keeps its
+     * position in the request order. If the creates fail, the caller's request reports the problem.
+     */
     @SuppressWarnings("FutureReturnValueIgnored")
     private void createNamespace() {
         if (created.get() || namespace.root().isEmpty()) {
@@ -375,7 +378,7 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
 
     @Override
     public void close() {
-        // The session belongs to the client behind the view.
+        // The session belongs to the underlying client.
     }
 
     @Override

@@ -4,7 +4,8 @@ import io.paddock.common.OpCode;
 import java.util.function.Consumer;
 
 /**
- * Sees every request of a client, for metrics and traces: {@link ClientBuilder#requestListener}. It must neither block nor throw.
+ * Observes every request of a client, for metrics and traces; see {@link ClientBuilder#requestListener}. A listener must neither block nor
+ * throw.
  */
 @FunctionalInterface
 public interface RequestListener {

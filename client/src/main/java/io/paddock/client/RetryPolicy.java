@@ -8,16 +8,16 @@ import java.util.random.RandomGenerator;
  * Immutable.
  *
  * <ul>
- *   <li>A request that was not sent waits for a connection until the deadline, instead of {@link ClientBuilder#connectionWait}.
- *   <li>A read is sent again if its response was lost, or if the server throttled it. A {@link ReadBatch} fails at its second loss, because its
- *       size may be the cause.
+ *   <li>A request that was not sent waits for a connection until the deadline, which replaces {@link ClientBuilder#connectionWait}.
+ *   <li>A read is sent again if its response was lost, or if the server throttled it. A {@link ReadBatch} fails if its response is lost
+ *       twice, because its size may be the cause.
  *   <li>A write, {@code addWatch} or {@code removeWatches} that the server throttled is sent again, unless a later request has been sent.
  *   <li>A write whose outcome is unknown is never sent again. It fails with {@link MayHaveHappenedException}. Usually a Paddock server can
- *       tell the outcome; see {@link ClientBuilder#trackWrites}.
+ *       report the outcome; see {@link ClientBuilder#trackWrites}.
  * </ul>
  *
- * <p>Writes keep the order of the calls, because requests that are not sent yet wait behind a retry. A repeated read may see writes that were
- * called after it. No request is carried into a {@linkplain ClientBuilder#renewSession renewed session}.
+ * <p>Writes keep the order of the calls, because requests that are not sent yet wait behind a retry. A repeated read may see writes that
+ * were submitted after it. No request is carried into a {@linkplain ClientBuilder#renewSession renewed session}.
  */
 public final class RetryPolicy {
 
@@ -31,7 +31,10 @@ public final class RetryPolicy {
         this.pauseMsMax = pauseMsMax;
     }
 
-    /** Retries for this long after the call, with pauses that grow from 20 ms to 2 s. The deadline does not interrupt a request in flight. */
+    /**
+     * Returns a policy that retries for this long after the call, with pauses that grow from 20 ms to 2 s. The deadline does not interrupt
+     * a request in flight.
+     */
     public static RetryPolicy within(Duration deadline) {
         return new RetryPolicy(ClientBuilder.requirePositive(deadline, "retry deadline"), 20, 2_000);
     }

@@ -30,22 +30,22 @@ public final class SaslLogin {
 
     private final JaasSection section;
     private final String service;
-    /** Null if it follows from the service and the host of each server. */
+    /** Null if the principal is derived from the service name and each server's host name. */
     private final String serverPrincipal;
 
-    private final boolean officialHostNames;
+    private final boolean canonicalHostNames;
 
-    /** Null until it was needed. Guarded by this. */
+    /** Null until first needed. Guarded by this. */
     private JaasLogin login;
 
-    /** When the ticket is to be renewed, by the wall clock. Written under this, read by any thread. */
+    /** The wall-clock time in ms at which the ticket is due for renewal. Written under this object's monitor, read by any thread. */
     private volatile long renewalMs = Long.MAX_VALUE;
 
-    private SaslLogin(JaasSection section, String service, String serverPrincipal, boolean officialHostNames) {
+    private SaslLogin(JaasSection section, String service, String serverPrincipal, boolean canonicalHostNames) {
         this.section = section;
         this.service = service;
         this.serverPrincipal = serverPrincipal;
-        this.officialHostNames = officialHostNames;
+        this.canonicalHostNames = canonicalHostNames;
     }
 
     /** Returns credentials that authenticate this user with DIGEST-MD5. */
@@ -69,7 +69,7 @@ public final class SaslLogin {
      * {@code zookeeper/<host of the server>}.
      */
     public SaslLogin toServer(String principal) {
-        return new SaslLogin(section, service, Objects.requireNonNull(principal), officialHostNames);
+        return new SaslLogin(section, service, Objects.requireNonNull(principal), canonicalHostNames);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class SaslLogin {
         String principal = serverPrincipal;
         if (principal == null && current.isKerberos()) {
             principal = service + "/" + hostOf(server);
-            if (officialHostNames
+            if (canonicalHostNames
                     && !server.isUnresolved()
                     && server.getAddress().isLoopbackAddress()) {
                 principal = localPrincipal(current, principal);
@@ -133,11 +133,14 @@ public final class SaslLogin {
         return SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, principal);
     }
 
-    /** Few KDCs have a principal for localhost. Without one, a server on this machine has that of the machine's name. */
-    private String localPrincipal(JaasLogin current, String ofLoopback) throws SaslException {
+    /**
+     * Returns the principal of a server on the loopback address. Few KDCs have a principal for localhost. If the KDC does not know that
+     * principal, the machine's host name is used instead.
+     */
+    private String localPrincipal(JaasLogin current, String loopbackPrincipal) throws SaslException {
         try {
-            SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, ofLoopback).first();
-            return ofLoopback;
+            SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, loopbackPrincipal).first();
+            return loopbackPrincipal;
         } catch (SaslException failure) {
             if (SaslFailure.isUnknownServer(failure)) {
                 try {
@@ -156,7 +159,7 @@ public final class SaslLogin {
             renewalMs = login.renewalMs();
         } else {
             try {
-                keepFresh(); // Nobody has, if no client was open for a while.
+                keepFresh(); // The ticket was not renewed while no client was open.
             } catch (LoginException refused) {
                 LoggerFactory.getLogger(SaslLogin.class)
                         .warn("Cannot renew the Kerberos ticket; trying the old ticket. {}", refused.getMessage());
@@ -184,15 +187,15 @@ public final class SaslLogin {
         }
     }
 
-    /** Kerberos knows servers by their full names: one that the connect string abbreviates is looked up. */
+    /** Returns the host name for the server's principal. Kerberos uses fully qualified names, so a short name is looked up in DNS. */
     private String hostOf(InetSocketAddress server) {
         String given = server.getHostString();
-        if (!officialHostNames || server.getAddress() == null) {
+        if (!canonicalHostNames || server.getAddress() == null) {
             return given;
         }
         InetAddress address = server.getAddress();
-        String official = address.getCanonicalHostName();
-        return official.equals(address.getHostAddress()) ? given : official; // It has no name there.
+        String canonical = address.getCanonicalHostName();
+        return canonical.equals(address.getHostAddress()) ? given : canonical; // DNS has no name for the address.
     }
 
     /** Returns the source of the credentials, without any secret. */

@@ -72,7 +72,7 @@ public final class Tls {
         return new Tls(changed);
     }
 
-    /** Reads the stores. */
+    /** Loads the key store and the trust store. */
     TlsContext context() throws TlsProblem {
         return TlsContext.load(TlsSettings.read(PREFIX, values::get, false));
     }
