@@ -20,7 +20,10 @@ public final class ChildReads {
 
     private ChildReads() {}
 
-    /** Collects the names of all pages of a znode with about this many children. A name can appear twice if its child is deleted and created again meanwhile. */
+    /**
+     * Collects the names of all pages. {@code children} is the approximate number of children. A name can appear twice if the child is
+     * deleted and created again during the listing.
+     */
     public static CompletableFuture<List<String>> names(
             Requests client, RequestWindow window, String path, int children) {
         Steps<List<String>> result = new Steps<>(client);
@@ -43,7 +46,7 @@ public final class ChildReads {
         });
     }
 
-    /** See {@code Client.getChildrenData}. */
+    /** Implements {@code Client.getChildrenData}. */
     @SuppressWarnings("FutureReturnValueIgnored") // Closing the window cannot fail.
     public static CompletableFuture<Map<String, NodeData>> data(Requests client, String path) {
         Steps<Map<String, NodeData>> result = new Steps<>(client);

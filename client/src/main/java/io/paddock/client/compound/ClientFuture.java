@@ -26,8 +26,8 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     }
 
     /**
-     * Makes an interrupted {@code get} cancel this future. That is for a result that the caller would have to give back, such as a lock. If the
-     * result arrives at the same moment, {@code get} returns it and keeps the interrupt status.
+     * Makes an interrupted {@code get} cancel this future. Use it for a result that the caller would have to release, such as a lock. If
+     * the result arrives at the same moment, {@code get} returns it and keeps the interrupt status.
      */
     public final void cancelOnInterrupt() {
         cancelledByInterrupt = true;

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a znode with its missing parents, or exactly once in spite of lost responses. If the caller abandons a protected create, nobody learns the
- * znode's name, so this class deletes the znode.
+ * Creates a znode together with its missing parents. A protected create takes effect exactly once, even if responses are lost. If the
+ * caller abandons a protected create, the caller never learns the znode's name, so this class deletes the znode.
  */
 public final class Creates {
 
@@ -25,13 +25,13 @@ public final class Creates {
     /** Null if missing parents are not to be created. */
     private final CreateMode parentMode;
 
-    /** The prefix of the name by which a protected znode is found again; null for other znodes. */
+    /** The unique name prefix by which a protected znode can be found after a lost response; null for other znodes. */
     private final String mark;
 
     /** The latest create request. Guarded by this, so that no create is sent after the search for an abandoned znode. */
     private CompletableFuture<Created> sent;
 
-    /** What this class has ended the operation with: the znode or the failure. Any other end comes from the caller. */
+    /** The created znode or the failure with which this class has completed {@link #result}. Any other completion comes from the caller. */
     private volatile Object outcome;
 
     private Creates(Requests client, NewNode node) {
@@ -49,7 +49,7 @@ public final class Creates {
                                         + node.path().substring(nameAt));
     }
 
-    /** Implements the options of the znode with plain creates. */
+    /** Creates the znode, and implements the options of the {@link NewNode} with plain create requests. */
     public static CompletableFuture<Created> create(Requests client, NewNode node) {
         Creates creates = new Creates(client, node);
         creates.attempt();
@@ -72,7 +72,10 @@ public final class Creates {
         return result;
     }
 
-    /** Creates the missing ancestors of a path. A missing chroot is created as a persistent znode; its own parent is out of reach. */
+    /**
+     * Creates the missing ancestors of a path. A missing chroot is created as a persistent znode. The client cannot create the chroot's own
+     * parent.
+     */
     public static CompletableFuture<Void> parents(Requests client, String path, CreateMode mode) {
         String parent = Paths.parent(path);
         if (parent.equals("/")) {
@@ -144,7 +147,10 @@ public final class Creates {
                 : client.delete(found.get().path(), Requests.ANY_VERSION));
     }
 
-    /** An ephemeral znode that its owner does not know would block others, so the search for it lasts as long as the session. */
+    /**
+     * Searches for the znode after a lost response. An ephemeral znode that its owner does not know about would block other clients, so the
+     * search for such a znode is retried until the session ends.
+     */
     private void search(Throwable lost) {
         boolean ephemeral = request.mode().isEphemeral();
         result.after(
@@ -158,7 +164,7 @@ public final class Creates {
                                 : Retry.unsettled(lost, failure)));
     }
 
-    /** After the sync, a create of an earlier connection is visible or will never happen. */
+    /** Looks for the protected znode. After the sync, a create from an earlier connection is either visible or will never be executed. */
     private CompletableFuture<Optional<Created>> find() {
         String parent = Paths.parent(request.path());
         return client.sync(parent)

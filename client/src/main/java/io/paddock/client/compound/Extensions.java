@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The operations of Paddock and of ClickHouse Keeper that replace many ordinary requests. A client sends them only to a server that announces them. If the server
- * does not, or refuses the request for any reason, the caller uses ordinary requests. So errors are the same with every server.
+ * The operations of Paddock and of ClickHouse Keeper that replace many ordinary requests. A client sends them only to a server that
+ * announces them. If the server does not announce an operation, or refuses the request for any reason, the caller falls back to ordinary
+ * requests. Errors are therefore the same with every server.
  */
 public interface Extensions {
 
@@ -18,7 +19,7 @@ public interface Extensions {
         return client instanceof Extensions extensions ? extensions : NONE;
     }
 
-    /** Reads the stats of all children atomically, by name. The data is null unless it is asked for. */
+    /** Reads the stats of all children atomically, and returns them by name. The data is null unless {@code withData} is true. */
     default CompletableFuture<Optional<Map<String, NodeData>>> tryReadChildren(String path, boolean withData) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -28,7 +29,10 @@ public interface Extensions {
         return CompletableFuture.completedFuture(false);
     }
 
-    /** Raises a znode's numbers. The result is false if the server or its leader lacks the request. Unlike above, other refusals are failures. */
+    /**
+     * Raises a znode's sequence counter and data version. The result is false if the server or its leader does not support the request.
+     * Unlike in the other methods, any other refusal fails the future.
+     */
     default CompletableFuture<Boolean> tryRaiseVersions(String path, int nextSequence, int dataVersion) {
         return CompletableFuture.completedFuture(false);
     }

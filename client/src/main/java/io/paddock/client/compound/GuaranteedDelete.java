@@ -81,7 +81,7 @@ public final class GuaranteedDelete {
                             + Long.toHexString(owner));
         }
         target = found.get();
-        // If the session has expired since the read, a successor may own the path by now.
+        // If the session has expired since the read, another session may own the path by now.
         return readIn == Retry.sessionId(client) ? client.delete(path, version) : attempt();
     }
 }

@@ -9,7 +9,7 @@ public final class Paths {
         return parent.equals("/") ? "/" + name : parent + "/" + name;
     }
 
-    /** The parent of the root is the root. */
+    /** Returns the parent path. The parent of the root is the root. */
     public static String parent(String path) {
         return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }

@@ -21,23 +21,23 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Limits the bytes that one operation of many requests has in flight. ZooKeeper builds every response in its heap as soon as the request arrives,
- * so a limit on the number of requests does not protect it.
+ * Limits the bytes in flight for an operation that consists of many requests. ZooKeeper builds every response in its heap as soon as the
+ * request arrives, so a limit on the number of requests does not protect it.
  *
- * <p>Requests are sent in the order of the calls. A request waits until it fits into {@link #BYTES} with its expected response; a larger request
- * is sent alone. The stat of a znode gives the size of its data and the number of its children. Nothing gives the length of names and ACLs in
- * advance, so the window estimates them from the previous responses.
+ * <p>Requests are sent in the order of the calls. A request waits until it fits into {@link #BYTES} with its expected response; a larger
+ * request is sent when nothing else is in flight. The stat of a znode gives the size of its data and the number of its children. The
+ * lengths of names and ACLs are not known in advance, so the window estimates them from the previous responses.
  *
- * <p>Usable by any thread.
+ * <p>Thread-safe.
  */
 public final class RequestWindow implements AutoCloseable {
 
     public static final int BYTES = 1 << 20;
 
-    /** The headers of a request and its response, and a stat. */
+    /** The size of the request header, the response header and a stat. */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** ZooKeeper keeps a copy of its last 400 responses to getData, but none of a multiRead. So larger data is read with a multiRead. */
+    /** ZooKeeper caches its last 400 getData responses, but no multiRead responses. Data above this size is therefore read with a multiRead. */
     private static final int CACHED_DATA_BYTES_MAX = 16 << 10;
 
     private final Requests client;
@@ -51,7 +51,7 @@ public final class RequestWindow implements AutoCloseable {
     private long bytesInFlight;
     private boolean closed;
 
-    /** True while a thread sends. A single sender keeps the order, and does not recurse if a request completes at once. */
+    /** True while a thread is sending. A single sender preserves the order, and does not recurse if a request completes immediately. */
     private boolean sending;
 
     private boolean multiReadFailed;
@@ -62,7 +62,7 @@ public final class RequestWindow implements AutoCloseable {
         this.client = client;
     }
 
-    /** Returns the bytes of a request for this path and of its response, if they carry this much besides the path. */
+    /** Returns the combined size of a request for this path and its response, given the size of their content apart from the path. */
     public static long bytesOf(String path, long contentBytes) {
         return OVERHEAD_BYTES + utf8Length(path) + contentBytes;
     }
@@ -121,7 +121,7 @@ public final class RequestWindow implements AutoCloseable {
     }
 
     /**
-     * Lists a znode with this many children.
+     * Reads one page of a znode's children. {@code children} is the expected number of names.
      *
      * @param cursor null for the first page, which has all children if the server offers no paging
      */
@@ -129,7 +129,7 @@ public final class RequestWindow implements AutoCloseable {
         return list(path, children, () -> cursor == null ? client.getChildPage(path) : cursor.read(), ChildPage::names);
     }
 
-    /** Sends a request that lists up to this many children; {@code names} finds them in its result. */
+    /** Sends a request that lists up to {@code children} children. {@code names} extracts their names from the result. */
     public <T> CompletableFuture<T> list(
             String path, int children, Supplier<CompletableFuture<T>> request, Function<T, List<String>> names) {
         return send(
@@ -154,7 +154,7 @@ public final class RequestWindow implements AutoCloseable {
                 .sum();
     }
 
-    /** Sends a read without knowing a stat. It counts like the previous such reads, whose results {@code size} has measured. */
+    /** Sends a read of unknown size. The size is estimated from the results of earlier such reads, as measured by {@code size}. */
     public <T> CompletableFuture<T> sendEstimated(Supplier<CompletableFuture<T>> request, ToLongFunction<T> size) {
         return send(
                 responseBytes::get,
@@ -165,12 +165,12 @@ public final class RequestWindow implements AutoCloseable {
                 }));
     }
 
-    /** Sends a request that takes this many bytes together with its response. */
+    /** Sends a request whose size, together with its response, is {@code bytes}. */
     public <T> CompletableFuture<T> send(long bytes, Supplier<CompletableFuture<T>> request) {
         return send(() -> bytes, request);
     }
 
-    /** The size is asked for when the request is next, so it can depend on earlier responses. */
+    /** The size is evaluated when the request reaches the head of the queue, so it can depend on earlier responses. */
     private <T> CompletableFuture<T> send(LongSupplier bytes, Supplier<CompletableFuture<T>> request) {
         CompletableFuture<T> result = new ClientFuture<>(client);
         synchronized (this) {
@@ -205,11 +205,11 @@ public final class RequestWindow implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
+    @SuppressWarnings("FutureReturnValueIgnored") // The stage propagates success and failure.
     private <T> void start(Request<T> request, long bytes) {
         CompletableFuture<T> response;
         try {
-            response = request.result.isDone() ? request.result : request.sender.get(); // Done means cancelled.
+            response = request.result.isDone() ? request.result : request.sender.get(); // Done only if cancelled.
         } catch (RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }
@@ -221,7 +221,7 @@ public final class RequestWindow implements AutoCloseable {
                 request.result.complete(value);
             } else {
                 if (isUnconnected(failure)) {
-                    failWaiting(Retry.cause(failure)); // Otherwise each would wait for a connection in its turn.
+                    failWaiting(Retry.cause(failure)); // Otherwise each would wait for a connection separately.
                 }
                 request.result.completeExceptionally(Retry.cause(failure));
             }
@@ -242,7 +242,7 @@ public final class RequestWindow implements AutoCloseable {
         unsent.forEach(request -> request.result.completeExceptionally(failure));
     }
 
-    /** Cancels the requests that are not sent yet, and all later ones. */
+    /** Cancels the requests that have not been sent yet, and all future requests. */
     @Override
     public void close() {
         synchronized (this) {
@@ -251,7 +251,7 @@ public final class RequestWindow implements AutoCloseable {
         failWaiting(new CancellationException("the operation has ended"));
     }
 
-    /** Counts a surrogate pair as 6 bytes instead of 4; paths have none. */
+    /** Counts a surrogate pair as 6 bytes instead of 4. Paths contain no surrogate pairs. */
     private static long utf8Length(String text) {
         long bytes = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -261,7 +261,10 @@ public final class RequestWindow implements AutoCloseable {
         return bytes;
     }
 
-    /** A size that only responses reveal. It starts high, halves with each smaller observation, and rises at once with a larger one. */
+    /**
+     * An estimate of a response size. It starts high, falls by at most half with each smaller observation, and rises immediately to a
+     * larger observation.
+     */
     private static final class Estimate {
 
         private final long bytesMin;

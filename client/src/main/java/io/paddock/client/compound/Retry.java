@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Repeats a step that may safely run twice. {@link #read} and {@link #write} repeat it only after a lost response: if no connection came up in
- * time, or too many requests are outstanding, nothing has happened and the caller should know. {@link #inSession} and {@link #acrossSessions} are
- * for steps that must be finished, and repeat them after those failures too.
+ * Repeats a step that may safely run twice. {@link #read} and {@link #write} repeat it only after a lost response. If no connection was
+ * established in time, or too many requests are outstanding, the step has had no effect, and they report the failure to the caller.
+ * {@link #inSession} and {@link #acrossSessions} are for steps that must be finished, and repeat them after those failures too.
  *
- * <p>Usable by any thread.
+ * <p>Thread-safe.
  */
 public final class Retry {
 
@@ -26,17 +26,20 @@ public final class Retry {
 
     private Retry() {}
 
-    /** For an operation that changes nothing that matters. */
+    /** Runs an operation that has no relevant side effects, and repeats it after a lost response. */
     public static <T> CompletableFuture<T> read(Requests client, Supplier<CompletableFuture<T>> operation) {
         return new Repetition<>(client, operation, Retry::isLoss, false).start();
     }
 
-    /** For an operation whose effect matters. After a lost response, every failure is a {@link MayHaveHappenedException}. */
+    /**
+     * Runs an operation with side effects, and repeats it after a lost response. Any later failure is reported as a
+     * {@link MayHaveHappenedException}.
+     */
     public static <T> CompletableFuture<T> write(Requests client, Supplier<CompletableFuture<T>> operation) {
         return new Repetition<>(client, operation, Retry::isLoss, true).start();
     }
 
-    /** Repeats the operation while that session lasts, and then fails with {@code SESSION_EXPIRED}. */
+    /** Repeats the operation while the given session lasts, and then fails with {@code SESSION_EXPIRED}. */
     public static <T> CompletableFuture<T> inSession(
             Requests client, long session, Supplier<CompletableFuture<T>> operation) {
         Supplier<CompletableFuture<T>> bound = () -> session != 0 && sessionId(client) == session
@@ -45,17 +48,17 @@ public final class Retry {
         return new Repetition<>(client, bound, Retry::isPassing, false).start();
     }
 
-    /** Repeats the operation until the client ends, also in a renewed session. */
+    /** Repeats the operation until the client ends, even in a renewed session. */
     public static <T> CompletableFuture<T> acrossSessions(Requests client, Supplier<CompletableFuture<T>> operation) {
         return acrossSessions(client, operation, Retry::isPassing);
     }
 
-    /** The same, but the caller decides which failures within a session are temporary. */
+    /** Like {@link #acrossSessions(Requests, Supplier)}, but the caller decides which failures within a session are temporary. */
     public static <T> CompletableFuture<T> acrossSessions(
             Requests client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> temporary) {
-        Predicate<Throwable> passing =
+        Predicate<Throwable> isRetryable =
                 failure -> temporary.test(failure) || (is(failure, ErrorCode.SESSION_EXPIRED) && !client.isEnded());
-        return new Repetition<>(client, operation, passing, false).start();
+        return new Repetition<>(client, operation, isRetryable, false).start();
     }
 
     /** Runs the task on another thread, after a pause that grows with the attempts from 10 ms to 10 s. */
@@ -64,7 +67,7 @@ public final class Retry {
         Timers.after(pauseMs, task);
     }
 
-    /** Whether the response was lost with the connection. The session may still be alive. */
+    /** Returns whether the response was lost because the connection broke. The session may still be alive. */
     public static boolean isLoss(Throwable failure) {
         return cause(failure) instanceof MayHaveHappenedException e && e.is(ErrorCode.CONNECTION_LOSS);
     }
@@ -112,12 +115,15 @@ public final class Retry {
         return cause;
     }
 
-    /** Returns 0 between sessions. */
+    /** Returns the ID of the client's session, or 0 between sessions. */
     public static long sessionId(Requests client) {
         return client.session().map(SessionInfo::id).orElse(0L);
     }
 
-    /** For the create of an ephemeral znode: once the session is over, an unknown outcome is as good as no znode. */
+    /**
+     * Translates the failure of an ephemeral create. If the session has expired, the znode cannot exist, so an unknown outcome becomes a
+     * {@link DidNotHappenException}.
+     */
     public static Throwable ofEphemeral(Throwable failure) {
         return cause(failure) instanceof MayHaveHappenedException e && e.is(ErrorCode.SESSION_EXPIRED)
                 ? sessionOver()
@@ -133,7 +139,7 @@ public final class Retry {
     private static final class Repetition<T> {
 
         private final Supplier<CompletableFuture<T>> operation;
-        private final Predicate<Throwable> passing;
+        private final Predicate<Throwable> isRetryable;
         private final boolean write;
         private final ClientFuture<T> result;
 
@@ -145,10 +151,10 @@ public final class Retry {
         Repetition(
                 Requests client,
                 Supplier<CompletableFuture<T>> operation,
-                Predicate<Throwable> passing,
+                Predicate<Throwable> isRetryable,
                 boolean write) {
             this.operation = operation;
-            this.passing = passing;
+            this.isRetryable = isRetryable;
             this.write = write;
             this.result = new ClientFuture<>(client);
         }
@@ -158,7 +164,7 @@ public final class Retry {
             return result;
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
+        @SuppressWarnings("FutureReturnValueIgnored") // The stage propagates success and failure.
         private void attempt() {
             if (result.isDone()) {
                 return; // Cancelled meanwhile.
@@ -166,7 +172,7 @@ public final class Retry {
             operation.get().whenComplete((value, failure) -> {
                 if (failure == null) {
                     result.complete(value);
-                } else if (passing.test(failure)) {
+                } else if (isRetryable.test(failure)) {
                     repeat(failure);
                 } else {
                     result.completeExceptionally(write && lost != null ? unsettled(lost, failure) : cause(failure));
@@ -174,7 +180,7 @@ public final class Retry {
             });
         }
 
-        /** Without a connection no pause is needed, because the next attempt waits for a connection. */
+        /** After a connection loss no pause is needed, because the next attempt waits for a connection. */
         private void repeat(Throwable failure) {
             if (lost == null && isLoss(failure)) {
                 lost = failure;
@@ -186,7 +192,7 @@ public final class Retry {
             }
         }
 
-        /** Unlike the first attempt, a later attempt has no caller to throw to. */
+        /** Fails the result if the attempt throws. Unlike the first attempt, a retry has no caller that could catch the exception. */
         private void attemptAgain() {
             try {
                 attempt();

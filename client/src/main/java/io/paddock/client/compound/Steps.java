@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The future of an operation whose steps run one after the other. Unlike a chain of stages, it fails with the bare exception, and its cancellation
- * cancels the current step and starts no other.
+ * The future of an operation whose steps run one after the other. Unlike a chain of stages, it fails with the unwrapped exception.
+ * Cancelling it cancels the current step and prevents further steps.
  */
 public final class Steps<T> extends ClientFuture<T> {
 

@@ -16,14 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Deletes a subtree with one request if the server can. Otherwise it deletes while it lists, children first, in transactions of many deletes. A
- * znode that is already gone counts as deleted. Little is in flight, because the server may be short of memory and has other clients.
+ * Deletes a subtree with one request if the server supports that. Otherwise it deletes the znodes while listing them, children first, with
+ * many deletes per transaction. A znode that is already gone counts as deleted. Few requests are in flight at a time, because the server
+ * may be short of memory and has other clients.
  *
  * <p>A pass continues after a refused delete, and ends at a failed read or a lost response. Another pass follows if the cause was temporary.
  */
 public final class SubtreeDelete {
 
-    /** The server applies a transaction without serving reads, so a larger one would delay its other clients. */
+    /** The server serves no reads while it applies a transaction, so a larger transaction would delay its other clients. */
     private static final int ATOMIC_ZNODES_MAX = 10_000;
 
     private static final int BATCH_SIZE = 1_000;
@@ -31,10 +32,10 @@ public final class SubtreeDelete {
     private static final int DELETES_IN_FLIGHT = 100;
     private static final int BYTES_IN_FLIGHT = 256 << 10;
 
-    /** What a delete adds to a transaction besides its path. */
+    /** The size of a delete in a transaction, excluding its path. */
     private static final int DELETE_BYTES = 17;
 
-    /** Bounds the attempts against an application that keeps creating znodes. */
+    /** Limits the number of passes if an application keeps creating znodes in the subtree. */
     private static final int PASSES_MAX = 10;
 
     private record Batch(List<String> paths, CompletableFuture<?> result) {}
@@ -46,7 +47,7 @@ public final class SubtreeDelete {
     private final int batchBytes;
     private final Steps<Void> result;
 
-    /** Znodes whose children are deleted or come earlier in this queue. */
+    /** The znodes that are ready to be deleted. Their children are already deleted or come earlier in this queue. */
     private final Deque<SubtreeWalk.Node> listed = new ArrayDeque<>();
 
     /** The paths of failed transactions. They are deleted one by one, before {@link #listed}. */
@@ -72,12 +73,12 @@ public final class SubtreeDelete {
         this.result = new Steps<>(client);
     }
 
-    /** See {@code Client.deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
+    /** Implements {@code Client.deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
     public static CompletableFuture<Void> start(Requests client, String root) {
         return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
     }
 
-    /** Like {@link #start}, but always in transactions within these limits. */
+    /** Like {@link #start}, but always deletes in transactions of at most the given count and size. */
     public static CompletableFuture<Void> inBatches(Requests client, String root, int batchSize, int batchBytes) {
         return new SubtreeDelete(client, Extensions.NONE, root, batchSize, batchBytes).run();
     }
@@ -109,7 +110,7 @@ public final class SubtreeDelete {
                 });
     }
 
-    /** The reads go first, so that they do not wait for the fsync of the deletes. */
+    /** Sends the next reads and deletes. The reads are sent first, so that they do not wait for the fsync of the deletes. */
     private void step() {
         if (passEnded || (!walk.hasNext() && listed.isEmpty() && singles.isEmpty())) {
             endPass();
@@ -125,8 +126,8 @@ public final class SubtreeDelete {
                 CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                         .exceptionally(anyFailure -> null),
                 done -> {
-                    batches.forEach(this::takeBatch);
-                    takeRound(round);
+                    batches.forEach(this::onBatchDone);
+                    onRoundDone(round);
                     step();
                 });
     }
@@ -181,14 +182,15 @@ public final class SubtreeDelete {
         return client.commit(transaction);
     }
 
-    private void takeBatch(Batch batch) {
+    private void onBatchDone(Batch batch) {
         ClientException e = failureOf(batch.result);
         if (e == null) {
             deletedInPass += batch.paths.size();
             mayHaveDeleted = true;
             return;
         }
-        // One vanished znode fails its whole transaction, and so perhaps the delete of a parent in the next request.
+        // A znode that is already gone fails its whole transaction. This can also fail the delete of a parent in the
+        // next request.
         boolean changed = e.is(ErrorCode.NO_NODE) || e.is(ErrorCode.NOT_EMPTY);
         boolean tooLarge = e instanceof DidNotHappenException && e.is(ErrorCode.MARSHALLING_ERROR);
         if (batch.paths.size() > 1 && (changed || tooLarge)) {
@@ -199,7 +201,7 @@ public final class SubtreeDelete {
         }
     }
 
-    private void takeRound(CompletableFuture<List<SubtreeWalk.Node>> round) {
+    private void onRoundDone(CompletableFuture<List<SubtreeWalk.Node>> round) {
         ClientException e = failureOf(round);
         if (e instanceof RefusedException.NoNode) {
             passEnded = true;
@@ -239,8 +241,8 @@ public final class SubtreeDelete {
             return;
         }
         boolean temporary = failure.is(ErrorCode.CONNECTION_LOSS) || failure.is(ErrorCode.NOT_EMPTY);
-        boolean promising = deletedInPass > 0 || (passes == 1 && (Retry.isLoss(failure) || !passEnded));
-        if (temporary && promising && passes < PASSES_MAX) {
+        boolean worthRetrying = deletedInPass > 0 || (passes == 1 && (Retry.isLoss(failure) || !passEnded));
+        if (temporary && worthRetrying && passes < PASSES_MAX) {
             startPass();
         } else if (mayHaveDeleted) {
             result.completeExceptionally(new MayHaveHappenedException(

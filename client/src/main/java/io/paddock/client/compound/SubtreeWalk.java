@@ -13,11 +13,12 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 
 /**
- * Lists a subtree, each znode after its children and siblings in any order. Its memory grows with the depth of the tree, but not with the number of
- * children. A znode that vanishes meanwhile is skipped.
+ * Lists a subtree in post-order: each znode follows its children, and siblings come in any order. Memory use grows with the depth of the
+ * tree, but not with the number of children. A znode that is deleted during the walk is skipped.
  *
- * <p>The walk has a stack of znodes that need listing. One round reads a page for several of them, and the following rounds read the stats of the
- * listed children. A child without children is finished at once. The others go on the stack, above the next pages of their parents.
+ * <p>The walk has a stack of znodes that need listing. One round reads a page for several of them, and the following rounds read the stats
+ * of the listed children. A child without children is finished at once. The other children are pushed onto the stack, so they are listed
+ * before the next pages of their parents.
  *
  * <p>Not thread-safe: a round may start only when the previous round has ended.
  */
@@ -28,7 +29,7 @@ public final class SubtreeWalk {
     private static final int ROUND_STATS = 512;
     private static final int ROUND_PATH_CHARS = 256 << 10;
 
-    /** A znode with the totals of its subtree. It keeps only its name, because the paths of a deep tree take quadratic memory. */
+    /** A znode with the totals of its subtree. It stores only its name, because the full paths of a deep tree would need quadratic memory. */
     public static final class Node {
         private final Node parent;
         private final String name;
@@ -38,7 +39,7 @@ public final class SubtreeWalk {
         private long dataBytes;
         private long nameChars;
 
-        /** Counts the children that are not finished yet, plus 1 until the listing ends. */
+        /** The number of unfinished children, plus 1 until the znode's listing ends. */
         private int unfinished = 1;
 
         private int childCount;
@@ -117,10 +118,13 @@ public final class SubtreeWalk {
         return !toList.isEmpty() || !toStat.isEmpty();
     }
 
-    /** Runs a round, and returns the znodes that it finished, perhaps none. The first round fails with {@code NO_NODE} if the root is missing. */
+    /**
+     * Runs a round, and returns the znodes that it finished. The list may be empty. The first round fails with {@code NO_NODE} if the root
+     * is missing.
+     */
     public CompletableFuture<List<Node>> next() {
         finished = new ArrayList<>();
-        return toStat.isEmpty() ? take(readPages(), this::takePage) : take(readStats(), this::takeStat);
+        return toStat.isEmpty() ? collect(readPages(), this::onPage) : collect(readStats(), this::onStat);
     }
 
     private List<Read<ChildPage>> readPages() {
@@ -142,7 +146,10 @@ public final class SubtreeWalk {
         return pages;
     }
 
-    /** Asks only a server with paging, which counts descendants in constant time. ZooKeeper scans its whole tree. */
+    /**
+     * Checks whether all children are leaves. Only a server with paging is queried, because it counts descendants in constant time.
+     * ZooKeeper would scan its whole tree.
+     */
     private CompletableFuture<ChildPage> checkForLeaves(Node node, String path, ChildPage page) {
         if (page.next() == null || needsDataBytes || node.hasOnlyLeaves) {
             return CompletableFuture.completedFuture(page);
@@ -165,12 +172,12 @@ public final class SubtreeWalk {
         return stats;
     }
 
-    private <T> CompletableFuture<List<Node>> take(List<Read<T>> reads, BiConsumer<Node, T> taker) {
+    private <T> CompletableFuture<List<Node>> collect(List<Read<T>> reads, BiConsumer<Node, T> handler) {
         return CompletableFuture.allOf(reads.stream().map(Read::result).toArray(CompletableFuture<?>[]::new))
                 .handle((all, anyFailure) -> {
                     for (Read<T> read : reads) {
                         try {
-                            taker.accept(read.node, read.result.join());
+                            handler.accept(read.node, read.result.join());
                         } catch (CompletionException e) {
                             skip(read.node, e);
                         }
@@ -179,7 +186,7 @@ public final class SubtreeWalk {
                 });
     }
 
-    private void takePage(Node node, ChildPage page) {
+    private void onPage(Node node, ChildPage page) {
         if (node.cursor == null) {
             node.dataBytes = page.stat().dataLength();
         }
@@ -199,7 +206,7 @@ public final class SubtreeWalk {
         }
     }
 
-    private void takeStat(Node node, Optional<Stat> stat) {
+    private void onStat(Node node, Optional<Stat> stat) {
         node.vanished = stat.isEmpty();
         node.childCount = stat.map(Stat::numChildren).orElse(0);
         node.dataBytes = stat.map(Stat::dataLength).orElse(0);
@@ -224,7 +231,10 @@ public final class SubtreeWalk {
         finish(node);
     }
 
-    /** Ends the listing of a znode. Finishes it if its children are finished, and then each ancestor that waited only for it. */
+    /**
+     * Ends the listing of a znode. Finishes it if its children are finished, and then finishes each ancestor that was waiting only for this
+     * znode.
+     */
     private void finish(Node listed) {
         for (Node node = listed; node != null && --node.unfinished == 0; node = node.parent) {
             if (node.vanished) {

@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs delayed tasks without the JDK's common pool and its shared timer thread, both of which the application can block. A due task never waits for
- * another task. The threads are daemons, and exit when they are idle: at once if no client is open.
+ * Runs delayed tasks without the JDK's common pool and its shared timer thread, both of which the application can block. A due task never
+ * waits for another task. The threads are daemons, and exit when they are idle. If no client is open, idle threads exit immediately.
  *
  * <p>Thread-safe.
  */
@@ -20,7 +20,10 @@ public final class Timers {
     private static final long IDLE_MS = 2_000;
     private static final long EXIT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A longer delay is a pause before a request. A shorter one may protect the order of callbacks, and is never cut. */
+    /**
+     * A longer delay is a pause before a request, and may be cut short. A shorter delay may protect the order of callbacks, and is never
+     * cut short.
+     */
     private static final long SHORT_MS = 100;
 
     private static final DaemonThreads THREADS = new DaemonThreads();
@@ -30,7 +33,7 @@ public final class Timers {
             new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), FACTORY);
     private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, FACTORY);
 
-    /** Guarded by the class. */
+    /** The number of open clients. Guarded by the class's monitor. */
     private static int clients;
 
     static {
@@ -41,7 +44,7 @@ public final class Timers {
 
     private Timers() {}
 
-    /** Creates a daemon thread that {@link #awaitThreads} waits for. Its work must end with its client. */
+    /** Creates a daemon thread that {@link #awaitThreads} waits for. The work must end when the client ends. */
     public static Thread newThread(Runnable work, String name) {
         return THREADS.add(new Thread(work, name));
     }
@@ -52,7 +55,10 @@ public final class Timers {
         }
     }
 
-    /** After the last client, paused retries run at once. They find their client closed, and complete their futures. */
+    /**
+     * When the last client has ended, runs the delayed retries immediately. They see that their client is closed, and complete their
+     * futures.
+     */
     public static synchronized void onClientEnded() {
         if (--clients == 0) {
             keepIdleThreads(1);
@@ -79,7 +85,7 @@ public final class Timers {
         WORKERS.setKeepAliveTime(ms, TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the action that cancels the task, unless the task is due already. */
+    /** Schedules the task. Returns an action that cancels the task, unless the task is already due. */
     public static Runnable after(long delayMs, Runnable task) {
         Future<?> timer = TIMER.schedule(() -> WORKERS.execute(task), delayMs, TimeUnit.MILLISECONDS);
         return () -> timer.cancel(false);

@@ -8,12 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Writes that start again when another client came between their steps. They never repeat a write whose response was lost. */
+/**
+ * Multi-step writes that start again if another client changes the znode between their steps. They never repeat a write whose response was
+ * lost.
+ */
 public final class Updates {
 
     private Updates() {}
 
-    /** See {@code Client.createOrSet}. */
+    /** Implements {@code Client.createOrSet}. */
     public static CompletableFuture<Stat> createOrSet(Requests client, NewNode node) {
         if (node.mode().isSequential()) {
             throw new IllegalArgumentException("createOrSet needs a fixed path, but " + node.path() + " is sequential");
@@ -23,7 +26,7 @@ public final class Updates {
         return result;
     }
 
-    /** The setData comes first: the znode usually exists, and then the client needs no permission on the parent. */
+    /** Tries setData first, because the znode usually exists, and the client then needs no permission on the parent. */
     private static void createOrSet(Requests client, NewNode node, Steps<Stat> result) {
         Runnable create = () -> result.after(
                 Creates.create(client, node),
@@ -35,7 +38,7 @@ public final class Updates {
                 on(ErrorCode.NO_NODE, create, result));
     }
 
-    /** See {@code Client.update}. */
+    /** Implements {@code Client.update}. */
     public static CompletableFuture<NodeData> update(Requests client, String path, Function<NodeData, byte[]> change) {
         Steps<NodeData> result = new Steps<>(client);
         update(client, path, change, result);
