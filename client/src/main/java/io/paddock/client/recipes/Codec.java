@@ -10,10 +10,10 @@ import java.util.function.Function;
  */
 public interface Codec<T> {
 
-    /** Returns the data for a value, which is not null. */
+    /** Encodes a non-null value. */
     byte[] encode(T value);
 
-    /** Returns the value for the data, which is not null. Throws an unchecked exception if the data is invalid. */
+    /** Decodes non-null data. Throws an unchecked exception if the data is invalid. */
     T decode(byte[] data);
 
     /** One direction of a codec. It may throw {@link IOException}, as JSON and Protobuf libraries do. */

@@ -25,13 +25,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A number that many processes change, with each change counted once. Every change stores a random marker. After a lost response, the
- * process looks for its marker to learn whether the change was made.
+ * A distributed counter that never applies a change twice. Every change stores a random marker. After a lost response, the process looks
+ * for its marker to learn whether the change was made.
  *
  * <p>By default the znode holds text: the number, then the markers of the last changes. In Curator's layouts the znode holds only the
  * binary number, because Curator's {@code compareAndSet} compares all bytes. The same transaction then writes the markers to a child.
  *
- * <p>A client has one write per counter in flight. Changes that are called meanwhile share the next write, in the order of their calls.
+ * <p>A client has at most one write per counter in flight. Changes that are requested in the meantime are combined into the next write, in
+ * the order of their calls.
  *
  * <p>Thread-safe.
  */
@@ -45,7 +46,7 @@ public final class Counter {
     private final String path;
     private final Layout layout;
 
-    /** Has a {@link Backlog} under {@link #key} while this client writes the counter. */
+    /** The client's shared state. It contains a {@link Backlog} under {@link #key} while this client is writing the counter. */
     private final ConcurrentMap<String, Object> shared;
 
     private final String key;
@@ -57,11 +58,11 @@ public final class Counter {
     }
 
     /**
-     * The counter at one moment.
+     * A snapshot of the counter.
      *
-     * @param markers newest first
-     * @param version of the counter's znode, or {@link #MISSING}
-     * @param markersVersion of the znode that holds the markers, or {@link #MISSING}
+     * @param markers the markers of the latest changes, newest first
+     * @param version the version of the counter's znode, or {@link #MISSING}
+     * @param markersVersion the version of the znode that holds the markers, or {@link #MISSING}
      */
     private record State(long value, List<String> markers, int version, int markersVersion) {}
 
@@ -96,7 +97,7 @@ public final class Counter {
         return new Counter(client, path, Layout.CURATOR_INT);
     }
 
-    /** Returns the number as the connected server knows it. */
+    /** Returns the counter's value on the connected server. */
     public CompletableFuture<Long> get() {
         return RecipeFuture.call(client, () -> Retry.read(client, this::read).thenApply(State::value));
     }
@@ -113,7 +114,7 @@ public final class Counter {
     /**
      * Replaces the number, and returns the new number. Takes effect once, and fails as {@link #add} does.
      *
-     * @throws IllegalArgumentException if the counter has {@link #curatorIntLayout} and the number is no {@code int}
+     * @throws IllegalArgumentException if the counter has {@link #curatorIntLayout} and the number does not fit into an {@code int}
      */
     public CompletableFuture<Long> set(long number) {
         if (layout == Layout.CURATOR_INT && number != (int) number) {
@@ -151,7 +152,7 @@ public final class Counter {
         return change.result();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
+    @SuppressWarnings("FutureReturnValueIgnored") // The stage propagates success and failure.
     private void start(List<Change> changes) {
         apply(changes).whenComplete((values, failure) -> {
             for (int i = 0; i < changes.size(); i++) {
@@ -200,7 +201,10 @@ public final class Counter {
         });
     }
 
-    /** If the change was made, it gave the markers this version. Each later version has moved its marker down by one place. */
+    /**
+     * Determines whether a write whose response was lost was executed. If it was, it gave the markers' znode the version
+     * {@code markersVersion}. Each later version has moved the write's marker one position further back in the list.
+     */
     private CompletableFuture<Boolean> wasWritten(String marker, int markersVersion, Throwable lost) {
         return Retry.read(client, () -> Znodes.synced(client, path, this::read)).handle((now, failure) -> {
             if (failure != null) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A {@link ServiceInstance} as the JSON of Curator's {@code JsonInstanceSerializer}. The load and the attributes have no field there. They
- * go into the extra field {@code paddock}, which Curator ignores.
+ * Converts a {@link ServiceInstance} to and from the JSON of Curator's {@code JsonInstanceSerializer}. That format has no fields for the
+ * load and the attributes, so they are stored in the extra field {@code paddock}, which Curator ignores.
  */
 final class CuratorInstanceFormat {
 
@@ -27,7 +27,7 @@ final class CuratorInstanceFormat {
         return data != null && text(data).stripLeading().startsWith("{");
     }
 
-    /** Returns the instance, or nothing if it is disabled. Throws {@link IllegalArgumentException} if the data is invalid. */
+    /** Returns the instance, or an empty result if it is disabled. Throws {@link IllegalArgumentException} if the data is invalid. */
     static Optional<ServiceInstance> parse(String id, byte[] data) {
         Map<String, String> fields = Json.fields(text(data));
         if (!fields.containsKey("name") && !fields.containsKey("address")) {
@@ -42,7 +42,7 @@ final class CuratorInstanceFormat {
                 .forEach((key, value) -> attributes.put(key, Json.unquote(value)));
         for (String name : RAW_FIELDS) {
             if (fields.containsKey(name)) {
-                // An attribute has no line ends. In valid JSON they occur only between tokens.
+                // An attribute must not contain line breaks. In valid JSON they occur only between tokens.
                 attributes.put(name, fields.get(name).replace('\n', ' ').replace('\r', ' '));
             }
         }
@@ -54,7 +54,10 @@ final class CuratorInstanceFormat {
                 attributes));
     }
 
-    /** Throws {@link IllegalArgumentException} if an attribute that stands for one of Curator's fields does not fit that field. */
+    /**
+     * Returns the instance as JSON. Throws {@link IllegalArgumentException} if an attribute that represents a Curator field has an invalid
+     * value.
+     */
     static byte[] format(String service, ServiceInstance instance, long registeredMs) {
         Map<String, String> attributes = new TreeMap<>(instance.attributes());
         boolean sslOnly = instance.port() == 0 && attributes.containsKey("sslPort");

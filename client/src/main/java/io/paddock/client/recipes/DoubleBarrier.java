@@ -34,14 +34,15 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>A process enters by creating an ephemeral sequential znode below the barrier. No znode name is used twice.
- *   <li>The process that completes the number writes the names of the waiting znodes into the barrier's data. Those znodes are the round.
- *       The other processes watch only that data and their own znode, so an arrival wakes nobody.
+ *   <li>The process whose arrival makes the group complete writes the names of the waiting znodes into the barrier's data. Those znodes
+ *       form the round. The other processes watch only that data and their own znode, so an arrival wakes no other process.
  *   <li>A round is over when all of its znodes are gone. The next round starts only then.
  *   <li>On leaving, the process with the lowest znode name keeps its znode until the others are gone. The others delete theirs and watch
  *       the lowest. So a departure wakes at most one process, except for the last departure.
  * </ol>
  *
- * <p>A process whose session has ended no longer counts. A restarted process counts once, even while its old session lives. Thread-safe.
+ * <p>A process whose session has ended no longer counts. A restarted process counts once, even while its old session is still alive.
+ * Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback handles the failure of its request.
 public final class DoubleBarrier {
@@ -61,8 +62,8 @@ public final class DoubleBarrier {
     /**
      * Creates one participant. The recipe creates the znode at the path when needed, and owns its data.
      *
-     * @param name differs from the name of every other process
-     * @param members the number of processes that start together; a round has more if more arrive at the same moment
+     * @param name the name of this process, which must differ from the name of every other process
+     * @param members the number of processes that start together; a round has more processes if more arrive at the same moment
      */
     public DoubleBarrier(Client client, String path, String name, int members) {
         this(client, path, name, members, false);
@@ -78,8 +79,8 @@ public final class DoubleBarrier {
 
     /**
      * Returns a participant that shares the barrier with Curator's {@code DistributedDoubleBarrier}. All participants must use that layout.
-     * It has Curator's rules: every znode counts, a late process joins the running round, and the path may be used again only after every
-     * participant has finished leaving.
+     * The barrier then follows Curator's rules: every znode counts, a late process joins the running round, and the path may be used again
+     * only after every participant has finished leaving.
      */
     public DoubleBarrier curatorLayout() {
         return new DoubleBarrier(client, path, name, members, true);
@@ -144,14 +145,14 @@ public final class DoubleBarrier {
         return CompletableFuture.completedFuture(value);
     }
 
-    /** What a check of the barrier has found. */
+    /** The result of one check of the barrier. */
     private enum Outcome {
         PASSED,
         CHECK_AGAIN,
         WAIT
     }
 
-    /** One enter and its leave. */
+    /** One call of {@code enter} and the matching call of {@code leave}. */
     private final class Visit {
 
         private final CompletableFuture<Void> entered = new RecipeFuture<>(client);
@@ -159,7 +160,7 @@ public final class DoubleBarrier {
         private final CompletableFuture<Created> created = Znodes.createMarked(
                 client, NewNode.ephemeral(Znodes.join(path, name + "-")).sequential());
 
-        /** Tests whether a child belongs to our round. Written before {@link #entered} completes. */
+        /** Tests whether a child belongs to this participant's round. Written before {@link #entered} completes. */
         private volatile Predicate<String> round = child -> !child.equals(READY);
 
         /** Ends the current wait. Written by callbacks, read by the thread that cancels. */
@@ -235,7 +236,10 @@ public final class DoubleBarrier {
             });
         }
 
-        /** Reads the round before the children: a znode of the round that is missing from the children is gone for good. */
+        /**
+         * Checks whether this participant's round has started. Reads the round before the children, so a znode of the round that is missing
+         * from the children has certainly been deleted.
+         */
         private CompletableFuture<Outcome> checkRound(Watches watches) {
             return watches.read(path).thenCompose(barrier -> {
                 Set<String> last = new HashSet<>(List.of(barrier.text().split("\n", -1)));
@@ -251,8 +255,8 @@ public final class DoubleBarrier {
         }
 
         /**
-         * Only a process that has enough others before it starts a round. Whenever enough processes wait, the newest of them is such a
-         * process.
+         * Tries to start a round. A process may do so only if it and the processes that arrived before it are enough for a round. Whenever
+         * enough processes are waiting, the newest of them meets this condition.
          */
         private CompletableFuture<Outcome> tryStart(
                 Watches watches, NodeData barrier, Set<String> last, List<String> children) {
@@ -269,7 +273,7 @@ public final class DoubleBarrier {
             }
             List<String> remaining = children.stream().filter(last::contains).toList();
             if (!remaining.isEmpty()) {
-                // With a random choice, no order of departures wakes this process for each of them.
+                // Watching a random znode avoids the worst case, in which every departure wakes this process.
                 return watches.awaitDeletion(
                         remaining.get(ThreadLocalRandom.current().nextInt(remaining.size())));
             }
@@ -285,7 +289,10 @@ public final class DoubleBarrier {
                             : CompletableFuture.failedFuture(failure));
         }
 
-        /** The event alone opens the barrier, because Curator may delete the child before a slow participant has read it. */
+        /**
+         * The check for Curator's layout. The creation event of {@link #READY} is enough to pass the barrier, because Curator may delete
+         * that child before a slow participant has read it.
+         */
         private CompletableFuture<Outcome> checkReady(Watches watches) {
             if (readyWatch != null && readyWatch.wasWokenBy(WatchEvent.Kind.CREATED)) {
                 return done(Outcome.PASSED);
@@ -342,7 +349,7 @@ public final class DoubleBarrier {
             return created.join();
         }
 
-        /** The watches of one check. The steps of the check use it one after another. */
+        /** The watches of one check. The steps of the check use this object one at a time. */
         private final class Watches {
 
             private final CompletableFuture<Void> fired = new CompletableFuture<>();

@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Candidates take turns to lead. The leader runs a task. When the task ends, the next candidate leads and the former leader joins the end
- * of the queue.
+ * A leader election in which the candidates lead one after another. The leader runs a task. When the task ends, the next candidate leads
+ * and the former leader joins the end of the queue.
  *
- * <p>The selector interrupts the task when the connection or the leadership is lost, and when the selector is closed. It gives up its
- * znode only after the task has ended, so two tasks overlap only if a session expires or another client deletes the znode.
+ * <p>The selector interrupts the task when the connection or the leadership is lost, and when the selector is closed. It deletes its znode
+ * only after the task has ended, so two tasks overlap only if a session expires or another client deletes the znode.
  *
  * <p>A selector runs until it is closed or its client ends. With {@link io.paddock.client.ClientBuilder#renewSession}, it joins the queue
  * again after its session has expired.
@@ -35,7 +35,7 @@ public final class LeaderSelector implements AutoCloseable {
 
     private static final long WATCHDOG_MS = 250;
 
-    /** The view for steps. */
+    /** The client view on which the recipe runs its own steps; see {@link Znodes#steps}. */
     private final Client client;
 
     private final String path;
@@ -44,7 +44,7 @@ public final class LeaderSelector implements AutoCloseable {
     private final Thread thread;
     private final SessionListener sessionListener = this::onSession;
 
-    /** Completed under the monitor, so that no place is entered and no task is started afterwards. */
+    /** Completed under this object's monitor, so that the selector neither joins the queue nor starts a task afterwards. */
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
     private final CompletableFuture<Void> closed;
@@ -61,7 +61,7 @@ public final class LeaderSelector implements AutoCloseable {
     /** Cancels the next check of the running task. Guarded by this. */
     private Runnable cancelWatchdog = () -> {};
 
-    /** Failures in a row, which decide the length of the next pause. Accessed only by the selector's thread. */
+    /** The number of consecutive failures, which determines the length of the next pause. Accessed only by the selector's thread. */
     private int failures;
 
     /** The work of a leader. */
@@ -69,8 +69,9 @@ public final class LeaderSelector implements AutoCloseable {
     public interface Task {
 
         /**
-         * Leads until it returns or throws. It should end soon after its thread is interrupted. Anything that it throws is logged, and the
-         * candidate pauses before it joins the queue again.
+         * Does the leader's work. The candidate leads until this method returns or throws. The method should end soon after its thread is
+         * interrupted. Any exception except {@link InterruptedException} is logged, and the candidate then pauses before it joins the queue
+         * again.
          *
          * @param token the fencing token, which is greater than that of each earlier leader
          */
@@ -95,17 +96,20 @@ public final class LeaderSelector implements AutoCloseable {
         return selector;
     }
 
-    /** The name of the leader; empty if there is no candidate. */
+    /** Returns the name of the leader, or an empty result if there is no candidate. */
     public static CompletableFuture<Optional<String>> leaderOf(Client client, String path) {
         return Contenders.leader(client, path, Place.Kind.LOCK);
     }
 
-    /** The names of all candidates: the leader first, then the others in the order in which they will lead. */
+    /** Returns the names of all candidates: the leader first, then the others in the order in which they will lead. */
     public static CompletableFuture<List<String>> candidatesOf(Client client, String path) {
         return Contenders.candidates(client, path, Place.Kind.LOCK);
     }
 
-    /** True while the task runs and the client is connected in the session that was elected. Does not depend on callbacks. */
+    /**
+     * True while the task runs and the client is connected in the session that was elected. The result is correct even if callbacks are
+     * delayed.
+     */
     public synchronized boolean isLeader() {
         return leading && place.isHeld();
     }
@@ -126,7 +130,10 @@ public final class LeaderSelector implements AutoCloseable {
         }
     }
 
-    /** Calls {@link #closeAsync} and waits for it, except in the task, in a callback and when interrupted. */
+    /**
+     * Calls {@link #closeAsync} and waits for it. Does not wait if called from the task or from a callback, or if the thread is
+     * interrupted.
+     */
     @Override
     public void close() {
         stop();
@@ -138,7 +145,7 @@ public final class LeaderSelector implements AutoCloseable {
     private void run() {
         try {
             do {
-                takeTurn();
+                runTerm();
             } while (leave() && enter());
         } finally {
             client.removeListener(sessionListener);
@@ -149,7 +156,7 @@ public final class LeaderSelector implements AutoCloseable {
         }
     }
 
-    /** Returns false if the selector is closed. */
+    /** Joins the queue. Returns false if the selector is closed. */
     private synchronized boolean enter() {
         if (closing.isDone()) {
             return false;
@@ -158,21 +165,21 @@ public final class LeaderSelector implements AutoCloseable {
         return true;
     }
 
-    private void takeTurn() {
-        Place mine = place();
+    private void runTerm() {
+        Place currentPlace = place();
         try {
-            awaitUnlessClosing(mine.granted());
+            awaitUnlessClosing(currentPlace.granted());
         } catch (CompletionException e) {
             onFailure("join", e);
             return;
         }
-        mine.then(mine.lost(), reason -> onLost(mine));
+        currentPlace.then(currentPlace.lost(), reason -> onLost(currentPlace));
         RecipeFuture.awaitCallbacks(client);
         if (!beginTask()) {
             return;
         }
         try {
-            task.lead(mine.token());
+            task.lead(currentPlace.token());
             failures = 0;
         } catch (InterruptedException e) {
             failures = 0;
@@ -185,8 +192,8 @@ public final class LeaderSelector implements AutoCloseable {
     }
 
     /**
-     * Deletes the znode, and pauses if the turn has failed. The deletion is repeated until it succeeds, because the candidate would
-     * otherwise wait behind its own znode. Returns false if the selector is closed or its client has ended.
+     * Deletes the znode, and pauses if the election or the task has failed. The deletion is repeated until it succeeds, because the
+     * candidate would otherwise wait behind its own znode. Returns false if the selector is closed or its client has ended.
      */
     private boolean leave() {
         boolean deleted = false;
@@ -231,7 +238,7 @@ public final class LeaderSelector implements AutoCloseable {
         return place;
     }
 
-    /** A loss of the connection or of the znode either prevents the task here, or comes later and interrupts it. */
+    /** Returns whether the task may start. An earlier loss of the connection or the znode prevents the task; a later loss interrupts it. */
     private synchronized boolean beginTask() {
         leading = !closing.isDone() && place.isHeld();
         interrupted = false;
@@ -239,7 +246,10 @@ public final class LeaderSelector implements AutoCloseable {
         return leading;
     }
 
-    /** Needs only the clock, so it works even if the application blocks the I/O thread or a request listener. */
+    /**
+     * Interrupts the task if the leadership is no longer confirmed. The check needs only the clock, so it works even if the application
+     * blocks the I/O thread or a request listener.
+     */
     private synchronized void checkTask() {
         if (!leading || interrupted) {
             return;
@@ -255,7 +265,7 @@ public final class LeaderSelector implements AutoCloseable {
     private synchronized void endTask() {
         leading = false;
         cancelWatchdog.run();
-        Thread.interrupted(); // An interrupt must not reach the next turn.
+        Thread.interrupted(); // Clear the interrupt status, so that it does not affect the next task.
     }
 
     private synchronized void interruptTask() {

@@ -35,12 +35,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class Lock {
 
-    /** The view for steps. */
+    /** The client view on which the recipe runs its own steps; see {@link Znodes#steps}. */
     private final Client client;
 
     private final Claim.Source claims;
 
-    /** Null for none. */
+    /** The data for the znodes of this lock's acquisitions, or null. */
     private final byte[] data;
 
     private final Lock reentrant;
@@ -63,9 +63,9 @@ public final class Lock {
     }
 
     /**
-     * A lock that consists of several locks of one client. It acquires them in the given order, and releases them if it cannot get
-     * them all. All processes must use the same order, or they can deadlock. The limit of {@link #tryAcquire} applies to
-     * all locks together, and {@link Held#close} releases them in reverse order.
+     * Returns a lock that consists of several locks of one client. It acquires them in the given order, and releases them if it cannot get
+     * them all. All processes must use the same order, or they can deadlock. The timeout of {@link #tryAcquire} applies to all locks
+     * together, and {@link Held#close} releases them in reverse order.
      *
      * @throws IllegalArgumentException if the list is empty or contains a lock twice
      */
@@ -95,26 +95,26 @@ public final class Lock {
     }
 
     /**
-     * Returns the same lock, with this data in the znodes of its acquisitions: a host name, for example. {@link #holders} shows it. A reentrant
-     * acquisition keeps the data of the thread's first acquisition.
+     * Returns the same lock, with this data in the znodes of its acquisitions, such as a host name. {@link #holders} returns the data. A
+     * reentrant acquisition keeps the data of the thread's first acquisition.
      */
     public Lock withData(byte[] holderData) {
         return new Lock(client, claims, reentrant.claims, holderData.clone());
     }
 
     /**
-     * Reads the znodes of the current holders, oldest first, as the connected server knows them. In each stat, {@code czxid} is the fencing token
-     * and {@code ephemeralOwner} is the holder's session. A semaphore lists each lease, including the free leases that its first waiter has reserved.
-     * A multi-lock lists the holders of each of its locks.
+     * Reads the znodes of the current holders, oldest first, from the connected server. In each stat, {@code czxid} is the fencing token
+     * and {@code ephemeralOwner} is the holder's session. A semaphore lists each lease, including the free leases that its first waiter has
+     * reserved. A multi-lock lists the holders of each of its locks.
      */
     public CompletableFuture<List<NodeData>> holders() {
         return RecipeFuture.call(client, claims::holders);
     }
 
     /**
-     * The reentrant form of this lock; each call returns the same object. A thread that holds it can acquire it again, without a
-     * request and with the same token. The lock is released when all of the thread's {@link Held}s are closed. Acquiring it again
-     * after it was lost fails with {@link io.paddock.client.DidNotHappenException}.
+     * Returns the reentrant form of this lock; each call returns the same object. A thread that holds it can acquire it again, without a
+     * request and with the same token. The lock is released when all of the thread's {@link Held}s are closed. Acquiring it again after it
+     * was lost fails with {@link io.paddock.client.DidNotHappenException}.
      *
      * <p>{@link #acquireAsync} belongs to no thread, so it is never reentrant.
      */
@@ -123,9 +123,9 @@ public final class Lock {
     }
 
     /**
-     * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session ends
-     * before. Cancelling or completing the future, for example with a timeout, leaves the queue. So does an interrupt of a thread
-     * that waits in its {@code get}. A grant that has waited behind other callbacks is delivered only while the lock is {@linkplain Held#isHeld held}.
+     * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session ends first. Cancelling
+     * or completing the future, for example with a timeout, leaves the queue. So does an interrupt of a thread that waits in its
+     * {@code get}. If other callbacks delay the result, the future completes only while the lock is {@linkplain Held#isHeld held}.
      */
     public CompletableFuture<Held> acquireAsync() {
         return RecipeFuture.limited(client, this::startAsync);
@@ -153,9 +153,9 @@ public final class Lock {
     }
 
     /**
-     * Like {@link #acquire}, but returns an empty result after this time. {@link Duration#ZERO} takes the lock only if it is free: the
-     * call then waits for the server's responses, but not for another holder. A short time gets a free lock too: a connected client waits up to
-     * 2 s for the responses.
+     * Like {@link #acquire}, but returns an empty result after this time. {@link Duration#ZERO} takes the lock only if it is free: the call
+     * then waits for the server's responses, but not for another holder. A very short timeout also acquires a free lock, because a
+     * connected client waits up to 2 s for the responses.
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (limit.isZero()) {
@@ -222,16 +222,16 @@ public final class Lock {
         }
 
         /**
-         * The fencing token, which is greater than that of each earlier holder. For a {@linkplain #allOf multi-lock}, it is the token of
-         * the first lock.
+         * Returns the fencing token, which is greater than that of each earlier holder. For a {@linkplain #allOf multi-lock}, it is the
+         * token of the first lock.
          */
         public long token() {
             return tokens().get(0);
         }
 
         /**
-         * The fencing tokens of a {@linkplain #allOf multi-lock}'s locks, in their order. Give each resource the token of its own lock.
-         * Any other lock has one token.
+         * Returns the fencing tokens of a {@linkplain #allOf multi-lock}'s locks, in their order. Give each resource the token of its own
+         * lock. Any other lock has one token.
          */
         public List<Long> tokens() {
             return claim.tokens();
@@ -239,8 +239,8 @@ public final class Lock {
 
         /**
          * True if the lock is neither released nor lost, and the client is connected in the session that acquired it. False while the
-         * client is disconnected or has a read-only connection, because the session may have expired. Does not depend on callbacks,
-         * which may be late.
+         * client is disconnected or has a read-only connection, because the session may have expired. The result is correct even if
+         * callbacks are delayed.
          */
         public boolean isHeld() {
             return claim.isHeld();
@@ -262,7 +262,7 @@ public final class Lock {
             return RecipeFuture.forCaller(claim.client(), claim.leave());
         }
 
-        /** Calls {@link #releaseAsync} and waits for it, except in a callback and when interrupted. */
+        /** Calls {@link #releaseAsync} and waits for it. Does not wait if called from a callback, or if the thread is interrupted. */
         @Override
         public void close() {
             RecipeFuture.awaitClose(claim.client(), claim.leave());

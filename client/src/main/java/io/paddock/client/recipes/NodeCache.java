@@ -66,7 +66,7 @@ public final class NodeCache<T> implements AutoCloseable {
         return current;
     }
 
-    /** The listener gets each new value from now on. It may miss values that follow each other quickly. */
+    /** Adds a listener that receives each new value from now on. It may miss values that follow each other quickly. */
     public void addListener(Consumer<Optional<T>> listener) {
         listeners.add(listener);
     }

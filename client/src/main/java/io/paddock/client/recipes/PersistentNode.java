@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * the client has {@link io.paddock.client.ClientBuilder#renewSession}. It restores data that another client overwrites. If another session
  * owns the path, the recipe waits until the path is free.
  *
- * <p>Other sessions can use the same path. So the recipe writes or deletes only a znode that it has seen to belong to the current session,
- * and only in the version that it has seen.
+ * <p>Other sessions can use the same path. So the recipe writes or deletes a znode only after checking that the current session owns it,
+ * and only if the znode still has the version that was checked.
  *
  * <p>Within one client, the newest recipe for a path replaces the earlier one and takes over its znode.
  *
@@ -35,7 +35,7 @@ public final class PersistentNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PersistentNode.class);
 
-    /** A pause of 640 ms. */
+    /** The backoff exponent for retrying a failed write. It gives a pause of 640 ms. */
     private static final int RESTORE_PAUSE_DOUBLINGS = 6;
 
     private final Client client;
@@ -43,7 +43,7 @@ public final class PersistentNode implements AutoCloseable {
     private final CompletableFuture<Void> created;
     private final CompletableFuture<Void> createdForCaller;
 
-    /** Has the newest recipe for the path under {@link #key}, until that recipe has ended. */
+    /** The client's shared state. It contains the newest recipe for the path under {@link #key}, until that recipe has ended. */
     private final ConcurrentMap<String, Object> shared;
 
     private final String key;
@@ -54,10 +54,13 @@ public final class PersistentNode implements AutoCloseable {
     /** The data that the znode should have. Guarded by this, like the fields below. */
     private byte[] data;
 
-    /** The newest known state of our znode, or null. The watch keeps it current, which saves a read before each write. */
+    /** The newest known state of this session's znode, or null. The watch keeps it current, which saves a read before each write. */
     private NodeData own;
 
-    /** Completes when the latest creation has ended and {@link #path} is up to date; before the first, when the earlier recipe is quiet. */
+    /**
+     * Completes when the latest creation has ended and {@link #path} is up to date. Before the first creation, it completes when the
+     * replaced recipe has no create or delete in flight.
+     */
     private CompletableFuture<Void> creationEnded = new CompletableFuture<>();
 
     /** The latest attempt to delete the znode; null before the close. */
@@ -84,9 +87,9 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     /**
-     * Creates the znode and its missing parents, and keeps the znode until {@link #close}. A sequential znode gets the prefix {@code
-     * _c_<uuid>-}, and a new name each time it is created. If this client keeps the path already, the earlier recipe stops: its {@code
-     * update} fails, and its {@code close} leaves the znode.
+     * Creates the znode and its missing parents, and keeps the znode until {@link #close}. A sequential znode gets the prefix
+     * {@code _c_<uuid>-}, and a new name each time it is created. If this client already has a {@code PersistentNode} for the path, the
+     * earlier recipe stops: its {@code update} fails, and its {@code close} leaves the znode.
      *
      * @throws IllegalArgumentException if the znode is not ephemeral
      */
@@ -105,7 +108,7 @@ public final class PersistentNode implements AutoCloseable {
     private void start() {
         CompletableFuture<Void> ready = creationEnded;
         if (!template.mode().isSequential() && shared.put(key, this) instanceof PersistentNode earlier) {
-            earlier.replaceWith(this).whenComplete((quiet, failure) -> {
+            earlier.replaceWith(this).whenComplete((idle, failure) -> {
                 create();
                 ready.complete(null);
             });
@@ -123,11 +126,11 @@ public final class PersistentNode implements AutoCloseable {
 
     /** Stops without deleting the znode. The future completes when no create or delete of this recipe is in flight. */
     private CompletableFuture<Void> replaceWith(PersistentNode successor) {
-        CompletableFuture<Void> quiet;
+        CompletableFuture<Void> idle;
         synchronized (this) {
             closed = true;
             replaced = true;
-            quiet = deletion == null ? creationEnded : deletion;
+            idle = deletion == null ? creationEnded : deletion;
         }
         forgetWatcher();
         successor.created.whenComplete((done, failure) -> {
@@ -137,7 +140,7 @@ public final class PersistentNode implements AutoCloseable {
                 created.completeExceptionally(failure);
             }
         });
-        return quiet;
+        return idle;
     }
 
     private void forgetWatcher() {
@@ -151,8 +154,8 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     /**
-     * Completes when the znode exists with its data for the first time. Fails if a server refuses the znode or the client ends before that; the recipe
-     * then stops. {@link #close} cancels it.
+     * Completes when the znode exists with its data for the first time. Fails if, before that, a server refuses to create or read the
+     * znode, or the client ends. The recipe then stops. {@link #close} cancels it.
      */
     public CompletableFuture<Void> created() {
         return createdForCaller;
@@ -164,8 +167,9 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     /**
-     * Sets the data: at once if the current session owns the znode, and for every later creation. Waits for a connection for at most {@code
-     * connectionWait}. After a {@link io.paddock.client.DidNotHappenException}, the recipe keeps the previous data.
+     * Sets the data. The recipe writes it immediately if the current session owns the znode, and uses it for every later creation. Waits
+     * for a connection for at most {@code connectionWait}. After a {@link io.paddock.client.DidNotHappenException}, the recipe keeps the
+     * previous data.
      */
     public CompletableFuture<Void> update(byte[] newData) {
         if (RecipeSupport.of(client).countResults(0) <= 0) {
@@ -195,7 +199,7 @@ public final class PersistentNode implements AutoCloseable {
         }));
     }
 
-    /** Stops keeping the znode and deletes it, unless another session owns it. Completes when the znode is gone. */
+    /** Stops maintaining the znode and deletes it, unless another session owns it. Completes when the znode is gone. */
     public CompletableFuture<Void> closeAsync() {
         CompletableFuture<Void> gone = delete();
         created.cancel(false);
@@ -223,7 +227,7 @@ public final class PersistentNode implements AutoCloseable {
             creation = creationEnded;
         }
         forgetWatcher();
-        creation.thenCompose(ended -> deleteIfOurs()).whenComplete((gone, failure) -> {
+        creation.thenCompose(ended -> deleteIfOwned()).whenComplete((gone, failure) -> {
             if (failure == null) {
                 shared.remove(key, this);
                 attempt.complete(null);
@@ -319,12 +323,12 @@ public final class PersistentNode implements AutoCloseable {
             }
         }
         created.completeExceptionally(Retry.cause(failure));
-        delete(); // The znode may exist, if it was the read that the server refused.
+        delete(); // The znode may exist if the server refused only the read.
     }
 
     /** Records the znode's state, or null if it is unknown. Returns whether the current session owns the znode. */
     private synchronized boolean observe(NodeData found) {
-        if (!isOurs(found)) {
+        if (!isOwned(found)) {
             own = null;
         } else if (own == null || own.stat().mzxid() <= found.stat().mzxid()) {
             own = found;
@@ -392,20 +396,20 @@ public final class PersistentNode implements AutoCloseable {
                 });
     }
 
-    /** Without a connection the watch reports nothing, so the known state counts only while the client is connected. */
+    /** Returns the znode's state. The cached state is used only while the client is connected, because the watch reports nothing otherwise. */
     private CompletableFuture<NodeData> currentState() {
         NodeData known;
         synchronized (this) {
             known = own;
         }
-        if (isUnnamed() || (isOurs(known) && client.state().isConnected())) {
+        if (isUnnamed() || (isOwned(known) && client.state().isConnected())) {
             return RecipeFuture.completed(client, known);
         }
         return Retry.read(client, () -> client.getData(path));
     }
 
-    /** The sync reveals a znode whose creation lost its response. */
-    private CompletableFuture<Void> deleteIfOurs() {
+    /** Deletes the znode if the current session owns it. Syncs first, in order to see a znode whose create response was lost. */
+    private CompletableFuture<Void> deleteIfOwned() {
         if (isUnnamed()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -423,7 +427,7 @@ public final class PersistentNode implements AutoCloseable {
                         return CompletableFuture.completedFuture(null);
                     }
                     return Retry.is(failure, ErrorCode.BAD_VERSION)
-                            ? deleteIfOurs()
+                            ? deleteIfOwned()
                             : CompletableFuture.failedFuture(Retry.cause(failure));
                 });
     }
@@ -433,7 +437,7 @@ public final class PersistentNode implements AutoCloseable {
         return template.mode().isSequential() && path.equals(template.path());
     }
 
-    private boolean isOurs(NodeData found) {
+    private boolean isOwned(NodeData found) {
         long session = Znodes.sessionId(client);
         return found != null && session != 0 && found.stat().ephemeralOwner() == session;
     }

@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One call of {@link Queue#put}. After a lost response, a missing item proves nothing, because a consumer may have removed it. So the create is
- * repeated only if no item has come or gone since before it was sent.
+ * One call of {@link Queue#put}. After a lost response, a missing item proves nothing, because a consumer may have removed it. So the
+ * create is repeated only if no item has been added or removed since just before the create was sent.
  *
  * <p>The steps run one after another, each started by the previous one.
  */
@@ -63,7 +63,10 @@ final class QueuePut {
         });
     }
 
-    /** An item without a valid number would break the order. Version 0 means that no consumer has had it, so it can be taken back. */
+    /**
+     * Deletes the item if its sequence number has overflowed, because it would break the order. The delete requires version 0, which means
+     * that no consumer has claimed the item.
+     */
     private void onCreated(Created item) {
         if (!Sequence.hasOverflowed(item.name(), prefix.length())) {
             result.complete(null);
@@ -100,7 +103,10 @@ final class QueuePut {
                 () -> Znodes.children(client, items), children -> RequestWindow.bytesOfNames(children.names()));
     }
 
-    /** The server deletes empty containers. If the znode is missing, its parent shows whether it has existed meanwhile. */
+    /**
+     * Repeats the create if the znode's children have not changed. The server deletes empty containers, so if the znode is missing, its
+     * parent shows whether it existed in the meantime.
+     */
     private void repeatIfUnchanged(String znode, long zxidBefore, Throwable lost) {
         result.after(
                 Retry.read(client, () -> client.exists(znode)),

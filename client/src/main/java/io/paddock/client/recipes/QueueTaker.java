@@ -32,18 +32,20 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * One call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. The claim transaction alone decides who gets an item. The rules below
- * only keep takers from colliding, so a taker that ignores them, such as one of an earlier release, does no harm.
+ * One call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. The claim transaction alone decides which taker gets an item. The rules
+ * below only keep takers from colliding, so a taker that ignores them, such as a client of an earlier release, does no harm.
  *
  * <ol>
  *   <li>A taker that finds a free item and no tickets claims the first free item.
  *   <li>Any other taker creates a ticket, an ephemeral sequential znode. Its rank is the number of older tickets.
  *   <li>The taker of rank r claims free item number r, counted from 0. The claim deletes the ticket in the same transaction, so the other
  *       takers keep their items. Only a collision shows that other takers are alive. Until then a taker claims the first free item, so a
- *       single consumer gets its items in order beside the ticket of a dead process.
- *   <li>Without such an item, rank 0 watches the items and the claims. Every other taker watches the ticket before its own.
- *   <li>The ticket of a dead process stays until its session expires. So a taker also polls, rarely, and then claims the first free item
- *       whatever its rank. A taker whose predecessor has left ignores its rank too, which keeps the takers behind a dead one working.
+ *       single consumer gets its items in order even if the ticket of a dead process remains.
+ *   <li>If that item does not exist, the taker of rank 0 watches the items and the claims. Every other taker watches the ticket before its
+ *       own.
+ *   <li>The ticket of a dead process stays until its session expires. So a taker also polls at long intervals, and then claims the first
+ *       free item regardless of its rank. A taker whose predecessor has left also ignores its rank, so a dead taker does not block the
+ *       takers after it.
  * </ol>
  *
  * <p>The steps run one after another, each started by the previous one. Any thread may cancel the result.
@@ -62,7 +64,7 @@ final class QueueTaker {
     /** Runs whenever the taker finds no item for itself and starts to wait. */
     private final Runnable onIdle;
 
-    /** The data of our claim. The owner does not identify a claim, because other takers may share the session. */
+    /** The data of this taker's claim. The ephemeral owner does not identify a claim, because other takers may share the session. */
     private final String mark = UUID.randomUUID().toString();
 
     /** The session of this take, or 0 before the first response. */
@@ -71,7 +73,7 @@ final class QueueTaker {
     /** Null while the taker has no ticket. */
     private volatile Created ticket;
 
-    /** Ends the current wait, or null before the first wait. */
+    /** The future that ends the current wait; null before the first wait. */
     private volatile CompletableFuture<Trigger> waiting;
 
     /** Why the taker reads the queue. */
@@ -94,7 +96,10 @@ final class QueueTaker {
         return taker.taken;
     }
 
-    /** Deletes the previous item in the claim's transaction if the next item is known and free, and else before an ordinary take. */
+    /**
+     * Deletes the previous item and takes the next. If the next item is known and free, the claim's transaction also deletes the previous
+     * item. Otherwise the previous item is deleted first, and an ordinary take follows.
+     */
     static CompletableFuture<Queue.Item> takeAfter(Queue.Item previous, Queue queue, Client client) {
         QueueTaker taker = new QueueTaker(queue, client, () -> {});
         taker.session = previous.session();
@@ -113,7 +118,7 @@ final class QueueTaker {
         return taker.taken;
     }
 
-    /** Returns a transaction of the size that the claim of such an item can have. */
+    /** Returns the largest transaction that a claim of an item with this data can need. */
     static Transaction largestClaim(Queue queue, byte[] data) {
         String mark = new UUID(0, 0).toString();
         String number = Integer.toString(Integer.MIN_VALUE);
@@ -131,15 +136,15 @@ final class QueueTaker {
         if (oldest != null) {
             then(readIfFree(oldest), item -> {
                 if (item == null) {
-                    look(Trigger.OWN_STEP);
+                    readQueue(Trigger.OWN_STEP);
                 } else {
                     claim(oldest, item);
                 }
             });
         } else if (queue.isContended()) {
-            lineUp();
+            createTicket();
         } else {
-            look(Trigger.OWN_STEP);
+            readQueue(Trigger.OWN_STEP);
         }
     }
 
@@ -148,8 +153,8 @@ final class QueueTaker {
     }
 
     /**
-     * Saves a single consumer from listing the whole backlog for each item. Completes with null if the item is gone or claimed, or if other
-     * takers have tickets.
+     * Reads a known item, so that a single consumer need not list the whole backlog for each item. Completes with null if the item is gone
+     * or claimed, or if other takers have tickets.
      */
     private CompletableFuture<NodeData> readIfFree(String name) {
         ReadBatch batch = new ReadBatch();
@@ -169,7 +174,10 @@ final class QueueTaker {
                         : null);
     }
 
-    /** After a lost response, the new claim shows whether the whole transaction took effect. */
+    /**
+     * Claims an item and deletes the previous item in one transaction. After a lost response, the new claim shows whether the transaction
+     * took effect.
+     */
     private void exchange(Queue.Item previous, String name, NodeData item) {
         Transaction transaction = new Transaction();
         addClaim(transaction, name, item);
@@ -200,7 +208,7 @@ final class QueueTaker {
         });
     }
 
-    private void look(Trigger trigger) {
+    private void readQueue(Trigger trigger) {
         ReadBatch batch = new ReadBatch();
         Part<List<String>> items = batch.children(queue.items());
         Part<List<String>> claims = batch.children(queue.claims());
@@ -210,26 +218,26 @@ final class QueueTaker {
                 result -> {
                     List<String> all = sorted(names(result, items));
                     List<String> claimed = names(result, claims);
-                    List<String> line = sorted(names(result, tickets));
+                    List<String> sortedTickets = sorted(names(result, tickets));
                     List<String> free = without(all, claimed);
                     Created own = ticket;
-                    int rank = own == null ? -1 : line.indexOf(own.name());
-                    boolean alone = line.size() == (rank < 0 ? 0 : 1);
+                    int rank = own == null ? -1 : sortedTickets.indexOf(own.name());
+                    boolean alone = sortedTickets.size() == (rank < 0 ? 0 : 1);
                     queue.remember(alone && claimed.isEmpty() ? all : List.of(), !alone);
                     if (rank >= 0) {
-                        choose(free, line, rank, trigger);
+                        choose(free, sortedTickets, rank, trigger);
                         return;
                     }
                     ticket = null;
                     if (alone && !free.isEmpty()) {
                         fetch(free.get(0));
                     } else {
-                        lineUp();
+                        createTicket();
                     }
                 });
     }
 
-    private void choose(List<String> free, List<String> line, int rank, Trigger trigger) {
+    private void choose(List<String> free, List<String> sortedTickets, int rank, Trigger trigger) {
         int reserved = queue.hasCollided() ? rank : 0;
         int index = switch (trigger) {
             case OWN_STEP -> reserved;
@@ -241,11 +249,11 @@ final class QueueTaker {
         } else if (rank == 0) {
             watchItems();
         } else {
-            watchTicket(Znodes.join(queue.takers(), line.get(rank - 1)), rank);
+            watchTicket(Znodes.join(queue.takers(), sortedTickets.get(rank - 1)), rank);
         }
     }
 
-    private void lineUp() {
+    private void createTicket() {
         Znodes.createMarked(
                         client,
                         NewNode.ephemeral(Znodes.join(queue.takers(), TICKET_LABEL))
@@ -260,7 +268,7 @@ final class QueueTaker {
                     if (taken.isDone()) {
                         cleanUp();
                     } else {
-                        look(Trigger.OWN_STEP);
+                        readQueue(Trigger.OWN_STEP);
                     }
                 });
     }
@@ -293,13 +301,13 @@ final class QueueTaker {
         Wakeup wakeup = new Wakeup(client, () -> woken.complete(Trigger.WATCH), predecessor);
         inSession(() -> client.getData(predecessor, wakeup)).whenComplete((data, failure) -> {
             if (failure == null) {
-                // The pause grows with the rank, so a long line does not poll much more often than a short one.
+                // The pause grows with the rank, so many waiting takers do not poll much more often than a few.
                 long spreadMs = Math.min(2 * POLL_MS_MIN * rank, POLL_MS_MAX - POLL_MS_MIN);
                 long pauseMs = POLL_MS_MIN + ThreadLocalRandom.current().nextLong(spreadMs);
                 woken.thenRun(Timers.after(pauseMs, () -> woken.complete(Trigger.POLL)));
-                await(woken, wakeup, this::look);
+                await(woken, wakeup, this::readQueue);
             } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
-                look(Trigger.WATCH);
+                readQueue(Trigger.WATCH);
             } else {
                 fail(failure);
             }
@@ -368,7 +376,7 @@ final class QueueTaker {
         return inSession(() -> Znodes.synced(client, claim, () -> client.getData(claim)));
     }
 
-    /** The response to the claim was lost. */
+    /** Determines whether the claim succeeded, after its response was lost. */
     private void findClaim(String name, NodeData item, Throwable lost) {
         readClaim(name).whenComplete((found, failure) -> {
             if (failure == null && found.text().equals(mark)) {
@@ -387,9 +395,9 @@ final class QueueTaker {
     private void onCollision() {
         queue.noteCollision();
         if (ticket == null) {
-            lineUp();
+            createTicket();
         } else {
-            look(Trigger.OWN_STEP);
+            readQueue(Trigger.OWN_STEP);
         }
     }
 
@@ -429,7 +437,7 @@ final class QueueTaker {
                 });
     }
 
-    /** The first request of a take fails if no connection comes up in time. Later requests wait while the session lives. */
+    /** The first request of a take fails if no connection is established in time. Later requests wait as long as the session is alive. */
     private CompletableFuture<ReadBatchResult> read(ReadBatch batch, ToLongFunction<ReadBatchResult> size) {
         Supplier<CompletableFuture<ReadBatchResult>> read =
                 () -> queue.window().sendEstimated(() -> client.read(batch), size);
@@ -472,7 +480,10 @@ final class QueueTaker {
         return sorted;
     }
 
-    /** A number from after an overflow has a minus sign behind the label's dash. It comes last. A name without a number comes first. */
+    /**
+     * Returns the sort key of a name. After an overflow, the number has a minus sign after the label's dash; such a name sorts last. A name
+     * without a number sorts first.
+     */
     private static long position(String name) {
         int dashes = name.lastIndexOf("--");
         return dashes >= 0 && dashes >= name.length() - Sequence.DIGITS - "--".length()

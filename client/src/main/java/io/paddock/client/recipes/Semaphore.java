@@ -26,7 +26,7 @@ public final class Semaphore {
     /**
      * Creates a semaphore whose znodes are below this path. The path is created when needed.
      *
-     * @param leasesMax the limit, which the server does not store: all clients must use the same
+     * @param leasesMax the limit, which the server does not store: all clients must use the same value
      */
     public Semaphore(Client client, String path, int leasesMax) {
         if (leasesMax < 1) {
@@ -38,7 +38,7 @@ public final class Semaphore {
     }
 
     /**
-     * A lock that takes this many leases, all or none, with each acquisition. Its token is greater than that of each earlier
+     * Returns a lock that takes this many leases, all or none, with each acquisition. Its token is greater than that of each earlier
      * acquisition, whose holder may still hold its leases.
      *
      * @throws IllegalArgumentException if the count is below 1 or above the limit

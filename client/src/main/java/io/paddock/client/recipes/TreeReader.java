@@ -19,23 +19,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The reads of a {@link TreeCache}, within one {@link RequestWindow}. They are repeated until they succeed, also in a renewed session. A znode that
- * is missing or may not be read has no data and no children.
+ * Performs the reads of a {@link TreeCache} within one {@link RequestWindow}. Reads are repeated until they succeed, even in a renewed
+ * session. A missing or unreadable znode is treated as having no data and no children.
  *
- * <p>Usable by any thread.
+ * <p>Thread-safe.
  */
 final class TreeReader {
 
-    /** Two batches fit into the window, and every server responds to a batch of this size. */
+    /** Two batches fit into the window, and every server accepts a batch of this size. */
     private static final long BATCH_BYTES_MAX = RequestWindow.BYTES / 2;
 
-    /** A batch of small znodes fails only if one has just grown, which must not slow the cache down for good. */
+    /**
+     * The lower bound of {@link #batchBytesMax}. A smaller batch fails only if a znode has just grown, which must not slow the cache down
+     * permanently.
+     */
     private static final long BATCH_BYTES_MIN = 8 << 10;
 
     private final Client client;
     private final RequestWindow window;
 
-    /** Falls if a batch exceeds a limit of the client, such as {@code replyBytesMax}. Any thread may write it; a lost update costs a retry. */
+    /**
+     * Reduced if a batch exceeds a limit of the client, such as {@code replyBytesMax}. Any thread may write it; a lost update costs a
+     * retry.
+     */
     private volatile long batchBytesMax = BATCH_BYTES_MAX;
 
     /** The znodes that could be read, by path, and the server's zxid at the last read. */
@@ -80,8 +86,8 @@ final class TreeReader {
     }
 
     /**
-     * Splits a batch that may be too large: its znodes can have grown since their stats were read. Earlier releases of the server then close the
-     * connection, which looks like any other connection loss.
+     * Reads a batch, and splits it if it may be too large. Its znodes may have grown since their stats were read. Earlier releases of the
+     * server then close the connection, which looks like any other connection loss.
      */
     private CompletableFuture<Result> readBatch(List<Read> reads) {
         ReadBatch batch = new ReadBatch();
@@ -121,7 +127,10 @@ final class TreeReader {
         return new Result(znodes, batches.stream().mapToLong(Result::zxid).max().orElseThrow());
     }
 
-    /** Lists a znode with about this many children. A retry starts at the first page, because the next server may offer no paging. */
+    /**
+     * Lists a znode's children; {@code children} is their approximate number. A retry starts at the first page, because the next server may
+     * offer no paging.
+     */
     CompletableFuture<List<String>> names(String path, int children) {
         return unlessRefused(() -> ChildReads.names(client, window, path, children), List.of());
     }
