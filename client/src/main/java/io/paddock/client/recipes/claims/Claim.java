@@ -15,10 +15,10 @@ import org.slf4j.LoggerFactory;
 /**
  * One acquisition of a lock, from the request to the release.
  *
- * <p>A claim waits until it is granted or fails. A claim that fails while it waits deletes its znodes. A granted claim that fails is
- * lost, and keeps its remaining znodes until its holder leaves: the holder may still be using what they protect.
+ * <p>A claim waits until it is granted or fails. A claim that fails while it waits deletes its znodes. A granted claim that fails is lost,
+ * and keeps its remaining znodes until its holder calls {@link #leave}, because the holder may still be using the protected resource.
  *
- * <p>Thread-safe. The client is the view from {@code Znodes.steps}, so the futures are not for the application.
+ * <p>Thread-safe. The client is the view from {@code Znodes.steps}, so the futures must not be passed to the application.
  */
 public abstract class Claim {
 
@@ -33,15 +33,14 @@ public abstract class Claim {
     private final AtomicReference<CompletableFuture<Void>> leaving = new AtomicReference<>();
 
     /**
-     * How a caller asks for a lock.
+     * The parameters of an acquisition.
      *
      * @param owner the thread that will hold the lock, or null for an asynchronous acquisition
-     * @param waits is asked whenever another claim is in the way; if it returns false, the claim is cancelled
-     * @param data of the claim's znodes; null for none
+     * @param waits called whenever another claim blocks this claim; if it returns false, the claim is cancelled
+     * @param data the data of the claim's znodes, or null
      */
-    @SuppressWarnings("ArrayRecordComponent")
-    public // Requests are never compared.
-    record Request(Thread owner, BooleanSupplier waits, byte[] data) {
+    @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
+    public record Request(Thread owner, BooleanSupplier waits, byte[] data) {
 
         public Request withDefaultData(byte[] fallback) {
             return data == null ? new Request(owner, waits, fallback) : this;
@@ -52,7 +51,7 @@ public abstract class Claim {
         }
     }
 
-    /** One lock. */
+    /** A lock, on which claims can be started. */
     public interface Source {
         Claim start(Request request);
 
@@ -66,25 +65,25 @@ public abstract class Claim {
         this.lost = new RecipeFuture<>(client);
     }
 
-    /** The fencing tokens, one for each lock. Only for a granted claim. */
+    /** Returns the fencing tokens, one for each lock. The claim must have been granted. */
     public abstract List<Long> tokens();
 
     public final Client client() {
         return client;
     }
 
-    /** True if the client is connected in the session that owns the znodes. Only for a granted claim. */
+    /** True if the client is connected in the session that owns the znodes. The claim must have been granted. */
     abstract boolean isInSession();
 
-    /** Deletes the znodes, including those whose creation is in flight. Is called again only if it has failed. */
+    /** Deletes the znodes, including those whose creation is in flight. It is called again only after a failure. */
     abstract CompletableFuture<Void> release();
 
-    /** Completes when the claim is granted. Fails if the claim fails before, and is cancelled if it is left before. */
+    /** Completes when the claim is granted. Fails if the claim fails first, and is cancelled if {@link #leave} is called first. */
     public final CompletableFuture<Void> granted() {
         return granted;
     }
 
-    /** Completes with the reason if the claim fails after it was granted and before it is left. */
+    /** Completes with the reason if the claim fails after it was granted and before {@link #leave} is called. */
     public final CompletableFuture<Throwable> lost() {
         return lost;
     }
@@ -97,7 +96,7 @@ public abstract class Claim {
         return leaving.get() != null;
     }
 
-    /** Does not depend on callbacks, which may be late. */
+    /** Returns whether the lock is held now. The result is correct even if callbacks are delayed. */
     public final boolean isHeld() {
         return wasGranted() && !isLeft() && !lost.isDone() && isInSession();
     }
@@ -110,12 +109,12 @@ public abstract class Claim {
         return isHeld();
     }
 
-    /** Whether the claim's thread held the lock already. */
+    /** Returns whether the claim's thread already held the lock. */
     public boolean isReentry() {
         return false;
     }
 
-    /** Stops waiting or holding. The future completes when the znodes are gone. */
+    /** Stops waiting for the lock, or releases it. The future completes when the znodes are gone. */
     public final CompletableFuture<Void> leave() {
         CompletableFuture<Void> attempt = new RecipeFuture<>(client);
         CompletableFuture<Void> current =
@@ -130,7 +129,7 @@ public abstract class Claim {
         return current.copy();
     }
 
-    /** {@link #leave} for a caller that does not wait for the result. */
+    /** Calls {@link #leave} and logs any failure. For callers that do not wait for the result. */
     public final void leaveInBackground() {
         leave().exceptionally(failure -> {
             LOG.warn(
@@ -169,7 +168,7 @@ public abstract class Claim {
         then(part.lost(), this::fail);
     }
 
-    /** Leaves the claims in their order, without waiting for one before leaving the next. */
+    /** Calls {@link #leave} on the claims in order, without waiting between the calls. */
     static CompletableFuture<Void> leaveAll(List<? extends Claim> claims) {
         return CompletableFuture.allOf(claims.stream().map(Claim::leave).toArray(CompletableFuture<?>[]::new));
     }

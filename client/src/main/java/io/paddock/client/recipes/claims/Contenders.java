@@ -49,7 +49,7 @@ public final class Contenders {
     /**
      * Reads some of the contenders.
      *
-     * @param choice gets the names in the order of their numbers
+     * @param choice selects the contenders to read; it receives the names in sequence order
      */
     static CompletableFuture<List<NodeData>> read(Client client, String parent, UnaryOperator<List<String>> choice) {
         return readChosen(
@@ -59,8 +59,8 @@ public final class Contenders {
     }
 
     /**
-     * Reads some of the sequential children. A child that is deleted meanwhile is omitted. If all of them are, others may have taken their place, so
-     * the read starts again.
+     * Reads some of the sequential children. A child that is deleted meanwhile is omitted. If all selected children are deleted, other
+     * children may have taken their place, so the read starts again.
      */
     static CompletableFuture<List<NodeData>> readChosen(
             Client client, String parent, Function<List<String>, CompletableFuture<List<String>>> choice) {

@@ -46,7 +46,7 @@ final class DataChildren {
                 .thenApply(done -> names.stream().filter(contenders::contains).toList());
     }
 
-    /** Notes the child if it is a contender. */
+    /** Adds the child to {@link #contenders} if it is a contender. */
     private CompletableFuture<Void> examine(String name) {
         if (Place.Kind.isKnown(name)) {
             contenders.add(name);

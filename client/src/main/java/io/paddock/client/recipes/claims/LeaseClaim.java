@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A claim on leases of a semaphore, by the protocol of Curator's {@code InterProcessSemaphoreV2}:
+ * A claim on leases of a semaphore, using the protocol of Curator's {@code InterProcessSemaphoreV2}:
  *
  * <ol>
  *   <li>Acquire the lock {@code <path>/locks}.
@@ -36,7 +36,7 @@ public final class LeaseClaim extends Claim {
     private final Request request;
     private final Place lock;
 
-    /** Grows under this object's monitor, and never after the claim is left. */
+    /** Elements are added under this object's monitor, and never after {@link #leave} has been called. */
     private final List<ZnodeClaim> leases = new CopyOnWriteArrayList<>();
 
     /** The watcher on the leases; null before step 3. Written by callbacks, read by the thread that leaves. */
@@ -107,12 +107,12 @@ public final class LeaseClaim extends Claim {
         });
     }
 
-    /** If the parent is missing, so are the leases. */
+    /** Translates {@code NO_NODE} into the error for a deleted znode. If the parent is missing, the leases are gone too. */
     private <T> CompletableFuture<T> explain(Throwable failure) {
         return CompletableFuture.failedFuture(Retry.is(failure, ErrorCode.NO_NODE) ? lock.gone() : failure);
     }
 
-    /** Returns false if the claim has to wait for another change. */
+    /** Grants or fails the claim if possible. Returns false if the claim has to wait for another change. */
     private boolean decide(Set<String> names) {
         if (!leases.stream().allMatch(lease -> names.contains(lease.znode().name()))) {
             fail(lock.gone());

@@ -19,7 +19,7 @@ public final class MultiClaim extends Claim {
     private final List<Source> locks;
     private final Request request;
 
-    /** Grows under this object's monitor, and never after the claim is left. */
+    /** Elements are added under this object's monitor, and never after {@link #leave} has been called. */
     private final List<Claim> parts = new CopyOnWriteArrayList<>();
 
     private MultiClaim(Client client, List<Source> locks, Request request) {

@@ -15,8 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
- * A place in a queue of ephemeral sequential znodes. It is granted when no conflicting znode has a lower number. A waiter watches only
- * the nearest conflicting znode, so the requests for a hand-over do not depend on the number of waiters.
+ * A place in a queue of ephemeral sequential znodes. It is granted when no conflicting znode has a lower number. A waiter watches only the
+ * nearest conflicting znode, so the number of requests for a handover does not depend on the number of waiters.
  *
  * <p>A waiter lists the queue again after each wake-up and never reuses an earlier list. A Curator writer that downgrades its lock adds
  * a read znode with the number of its write znode, so a new znode can appear ahead of a waiter.
@@ -25,23 +25,26 @@ import java.util.regex.Pattern;
  */
 public final class Place extends ZnodeClaim {
 
-    /** The znode of kazoo's {@code ReadLock}. */
+    /** Matches the znode name of kazoo's {@code ReadLock}. */
     private static final Pattern KAZOO_READER = Pattern.compile("[0-9a-f]{32}__rlock__[0-9]{10}");
 
-    /** The znodes of the locks of go-zookeeper and kazoo. */
+    /** Matches the znode names of the locks of go-zookeeper and kazoo. */
     private static final Pattern OTHER_LIBRARY =
             Pattern.compile("(_c_[0-9a-f]{32}-lock-|[0-9a-f]{32}__r?lock__)[0-9]{10}");
 
     private final Kind kind;
     private final BooleanSupplier waits;
 
-    /** The children just after the first attempt to create the znode. Empty if they were not listed; never fails; null once used. */
+    /**
+     * The children just after the first attempt to create the znode, or an empty list if they were not listed. The future never fails. Null
+     * once used.
+     */
     private CompletableFuture<List<String>> earlyList;
 
-    /** The watcher on the znode ahead; null before the first wait. Written by callbacks, read by the thread that leaves. */
+    /** The watcher on the preceding znode; null before the first wait. Written by callbacks, read by the thread that leaves. */
     private volatile Wakeup wakeup;
 
-    /** The labels in the znodes' names are Curator's. */
+    /** The kind of contender. The labels in the znode names are the same as in Curator. */
     public enum Kind {
         LOCK("lock-"),
         LATCH("latch-"),
@@ -57,8 +60,9 @@ public final class Place extends ZnodeClaim {
         }
 
         /**
-         * Whether this kind has to wait for that child if the child is older. A sequential child of unknown form counts as an exclusive contender,
-         * because it may be the lock of another library. The caller excludes {@link DataChildren}.
+         * Returns whether a contender of this kind has to wait for an older child with the given name. A sequential child of unknown form
+         * counts as an exclusive contender, because it may be the lock of another library. The caller excludes the application's data
+         * znodes with {@link DataChildren}.
          */
         boolean conflictsWith(String name) {
             if (Sequence.number(name) < 0) {
@@ -75,7 +79,7 @@ public final class Place extends ZnodeClaim {
             };
         }
 
-        /** Returns the contenders of this kind that wait for no other. The names are in the order of their numbers. */
+        /** Returns the contenders of this kind that wait for no other contender. The names must be in sequence order. */
         List<String> holders(List<String> names) {
             return switch (this) {
                 case LOCK, LATCH ->
@@ -99,7 +103,7 @@ public final class Place extends ZnodeClaim {
             return of(name) != null || OTHER_LIBRARY.matcher(name).matches();
         }
 
-        /** Returns null for a name that neither Paddock nor Curator gives. */
+        /** Returns the kind of a znode name, or null if neither Paddock nor Curator creates such names. */
         private static Kind of(String name) {
             int start = name.startsWith("_c_") ? Sequence.MARK_LENGTH : 0;
             for (Kind kind : ALL) {
@@ -124,7 +128,7 @@ public final class Place extends ZnodeClaim {
                 : CompletableFuture.completedFuture(List.of());
     }
 
-    /** Joins the queue of a lock. The first listing is sent right behind the create, so a free lock takes one round trip. */
+    /** Joins the queue of a lock. The first listing is sent right after the create, so a free lock takes one round trip. */
     static Place ofLock(Client client, String parent, Kind kind, Request request) {
         Place place = new Place(client, parent, kind, request.bytes(), request.waits(), true);
         place.start();
@@ -132,8 +136,8 @@ public final class Place extends ZnodeClaim {
     }
 
     /**
-     * Joins the queue of an election. The first listing follows the watch on the znode. Otherwise a candidate that may not read its own
-     * znode would be elected and deposed in a loop.
+     * Joins the queue of an election. The first listing is sent after the request that watches the candidate's znode. Otherwise a candidate
+     * that may not read its own znode would be elected and deposed in a loop.
      */
     public static Place ofCandidate(Client client, String parent, Kind kind, String name) {
         Place place = new Place(client, parent, kind, name.getBytes(StandardCharsets.UTF_8), () -> true, false);
@@ -161,7 +165,7 @@ public final class Place extends ZnodeClaim {
             throw Sequence.overflow(parent); // Each new znode would seem to be the first.
         }
         CompletableFuture<List<String>> early = earlyList;
-        earlyList = null; // A long queue must not keep one list for each waiter.
+        earlyList = null; // Otherwise each waiter in a long queue would retain its own list.
         then(read(() -> early), names -> {
             if (names.contains(znode().name())) {
                 onListed(names);
@@ -213,7 +217,7 @@ public final class Place extends ZnodeClaim {
                 contenders -> onNearest(contenders.isEmpty() ? null : contenders.get(contenders.size() - 1)));
     }
 
-    /** The argument is the nearest conflicting contender ahead, or null if there is none. */
+    /** Grants the claim, waits or gives up. {@code nearest} is the nearest conflicting contender ahead, or null if there is none. */
     private void onNearest(String nearest) {
         if (nearest == null) {
             grant();

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes a lock reentrant: all acquisitions of one thread share one claim on the lock, and the last of them to leave releases it.
+ * Makes a lock reentrant: all acquisitions of one thread share one claim on the lock, and the lock is released when the last of them ends.
  *
  * <p>Thread-safe. The monitor guards {@link #holds} and the changes to each hold's entries.
  */
@@ -20,7 +20,7 @@ public final class ReentrantClaims implements Claim.Source {
     private final Claim.Source lock;
     private final Map<Thread, Hold> holds = new HashMap<>();
 
-    /** A thread's claim on the lock, and the acquisitions that have not left yet. */
+    /** A thread's claim on the lock, and the acquisitions that have not been released yet. */
     private record Hold(Thread owner, Claim claim, Set<Entry> entries) {}
 
     public ReentrantClaims(Client client, Claim.Source lock) {
@@ -56,7 +56,7 @@ public final class ReentrantClaims implements Claim.Source {
         return lock.holders();
     }
 
-    /** Returns true if the hold has no entries left. */
+    /** Removes the entry. Returns true if the hold has no entries left. */
     private synchronized boolean remove(Entry entry) {
         Hold hold = entry.hold;
         hold.entries().remove(entry);

@@ -47,12 +47,12 @@ public class ZnodeClaim extends Claim {
         grant();
     }
 
-    /** Only after the creation. */
+    /** Returns the created znode. The creation must have succeeded. */
     final Created znode() {
         return creation.join();
     }
 
-    /** The zxid of the creation. Unlike the sequence number, it does not start again when the parent is deleted. */
+    /** Returns the zxid of the creation. Unlike the sequence number, it does not restart when the parent is deleted. */
     public final long token() {
         return znode().stat().czxid();
     }
@@ -62,8 +62,10 @@ public class ZnodeClaim extends Claim {
         return List.of(token());
     }
 
-    /** A read-only server does not count: it has no quorum, so it does not learn that the session has expired. Nor does a client
-     * that is closing: the server deletes the znode before the client gets the response. */
+    /**
+     * Returns false on a read-only server, which has no quorum and does not learn that the session has expired. Also returns false while
+     * the client is closing, because the server deletes the znode before the client gets the response.
+     */
     @Override
     final boolean isInSession() {
         return client.state() == SessionState.CONNECTED && !client.isEnded() && isSameSession();
@@ -74,7 +76,7 @@ public class ZnodeClaim extends Claim {
         return Znodes.deleteMarked(client, creation);
     }
 
-    /** Repeats a read until it is answered. Fails if the znode's session ends, even if the next session has the response. */
+    /** Repeats a read until a response arrives. Fails if the znode's session ends, even if the read succeeds in the next session. */
     final <T> CompletableFuture<T> read(Supplier<CompletableFuture<T>> request) {
         return Retry.inSession(client, znode().stat().ephemeralOwner(), request).handle((result, failure) -> {
             if (failure == null ? !isSameSession() : Retry.is(failure, ErrorCode.SESSION_EXPIRED)) {

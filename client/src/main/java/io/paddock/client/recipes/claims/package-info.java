@@ -1,5 +1,5 @@
 /**
- * How locks, semaphores and elections contend. A {@link Place} is one contender's sequential znode, {@link Contenders}
+ * The acquisition protocols of locks, semaphores and elections. A {@link Place} is one contender's sequential znode, {@link Contenders}
  * orders them, and a {@link Claim} is one acquisition.
  *
  * <p><b>Uses:</b> {@code recipes.support}, {@code client}, {@code compound}, {@code common}.
