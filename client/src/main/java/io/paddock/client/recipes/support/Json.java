@@ -5,7 +5,7 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * The JSON (RFC 8259) that service discovery needs. The parser checks the syntax and returns values as text. It builds no objects from
+ * Minimal JSON (RFC 8259) support for service discovery. The parser checks the syntax and returns values as text. It builds no objects from
  * them and does not recurse, so an unknown field or a deeply nested payload costs only time and memory in proportion to its length.
  *
  * <p>Invalid input throws {@link IllegalArgumentException}. The message gives the position and does not quote the input.

@@ -7,14 +7,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Runs the notifications of one recipe object in order, one at a time, in the client's callback queue. The notification
- * of a loss does not wait there for long: if other callbacks hold it up, another thread delivers it.
+ * Runs the notifications of one recipe object in order, one at a time, in the client's callback queue. If other callbacks delay the
+ * notification of a lost lock or leadership, another thread delivers it.
  *
  * <p>Thread-safe.
  */
 public final class Notifier {
 
-    /** How long the application's callbacks can delay news of a loss, or a grant for which a thread waits. */
+    /** How long the application's callbacks may delay the notification of a loss, or a grant that a thread is waiting for. */
     static final long DELAY_MS_MAX = 100;
 
     private final RecipeSupport support;
@@ -37,7 +37,8 @@ public final class Notifier {
 
     public void postLoss(Runnable notification) {
         synchronized (this) {
-            // A timer that outlived its notification would run later ones off the application's executor.
+            // The timer is cancelled on delivery. Otherwise it would run later notifications outside the application's
+            // callback executor.
             Runnable cancelTimer = Timers.after(DELAY_MS_MAX, this::run);
             waiting.add(cancelTimer);
             waiting.add(notification);

@@ -31,7 +31,8 @@ public final class Sequence {
     }
 
     /**
-     * After an overflow, the numbers are negative or repeat the highest one. They are then neither ordered nor unique.
+     * Returns whether the name's number shows that the counter has overflowed. After an overflow, the numbers are negative or repeat the
+     * maximum. They are then neither ordered nor unique.
      *
      * @param prefixLength the length of the name without the number
      */

@@ -14,13 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Runs the updates of one znode one at a time. Concurrent updates would defeat each other: n of them need about n * n / 2 attempts.
+ * Runs the updates of one znode one at a time. Concurrent updates would conflict with each other: n updates would need about n * n / 2
+ * attempts.
  *
  * <p>Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored")
-public // The stages pass both outcomes on.
-final class SerialUpdates {
+@SuppressWarnings("FutureReturnValueIgnored") // The stages propagate success and failure.
+public final class SerialUpdates {
 
     private record Update(Supplier<CompletableFuture<Stat>> start, CompletableFuture<Stat> result) {}
 
@@ -67,7 +67,7 @@ final class SerialUpdates {
         }
     }
 
-    /** In an outage, the waiting updates fail together. Otherwise each would wait for a connection in turn. */
+    /** In an outage, the waiting updates fail together. Otherwise each would wait for a connection separately. */
     private boolean fail(CompletableFuture<Stat> result, Throwable failure) {
         List<Update> others = new ArrayList<>();
         if (failure instanceof DidNotHappenException e && e.is(ErrorCode.CONNECTION_LOSS)) {

@@ -1,6 +1,5 @@
 /**
- * What several recipes share: their futures and listeners, waiting for a watch, sequence numbers, and small data
- * structures.
+ * Helpers that several recipes share: futures and listeners, waiting for a watch, sequence numbers, and small data structures.
  *
  * <p><b>Uses:</b> {@code client}, {@code compound}, {@code common}.
  *
