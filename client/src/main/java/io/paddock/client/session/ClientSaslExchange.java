@@ -9,105 +9,107 @@ import java.util.concurrent.Executor;
 import javax.security.sasl.SaslException;
 
 /**
- * Authenticates one connection over SASL. Another thread computes the client's tokens, because that work may block,
- * above all on a KDC.
+ * Authenticates one connection over SASL. Another thread computes the client's tokens, because that work may block, especially on a KDC.
  *
  * <p>Owned by the I/O thread.
  */
 final class ClientSaslExchange {
 
-    /** The connection that authenticates. Called on the I/O thread. */
+    /** The connection that is being authenticated. Its methods are called on the I/O thread. */
     interface Line {
         void send(byte[] token);
 
         void loggedIn();
 
         /**
-         * There will be no login.
+         * Called if authentication has failed.
          *
-         * @param why a clause that says what is wrong
+         * @param why the reason, as a clause for an error message
          */
         void refused(String why);
     }
 
     private interface Step {
-        /** What to send, or null. */
-        byte[] take() throws SaslException;
+        /** Returns the next token to send, or null if there is none. */
+        byte[] compute() throws SaslException;
     }
 
     private final SaslLogin login;
-    private final Line line;
-    private final Executor waiting;
-    private final Executor owner;
-    /** Made and used by one waiting thread after the other; each hands it back through the I/O thread. */
-    private SaslInitiator talk;
+    private final Line connection;
+    private final Executor blockingPool;
+    private final Executor ioThread;
+    /**
+     * Created and used by threads of {@link #blockingPool}, one at a time. Each step is handed over through the I/O thread, which ensures
+     * visibility.
+     */
+    private SaslInitiator initiator;
 
-    /** The server has taken a step: it knows the mechanism. */
+    /** True once the server has sent a challenge, which shows that it supports the mechanism. */
     private boolean challenged;
 
     /**
-     * @param waiting carries out steps
-     * @param owner the I/O thread
+     * @param blockingPool runs the steps, which may block
+     * @param ioThread runs tasks on the I/O thread
      */
-    ClientSaslExchange(SaslLogin login, Line line, Executor waiting, Executor owner) {
+    ClientSaslExchange(SaslLogin login, Line connection, Executor blockingPool, Executor ioThread) {
         this.login = login;
-        this.line = line;
-        this.waiting = waiting;
-        this.owner = owner;
+        this.connection = connection;
+        this.blockingPool = blockingPool;
+        this.ioThread = ioThread;
     }
 
     void begin(InetSocketAddress server) {
-        work(() -> {
-            talk = login.begin(server);
-            return talk.first();
+        runStep(() -> {
+            initiator = login.begin(server);
+            return initiator.first();
         });
     }
 
-    /** The server has answered what was sent. */
+    /** Handles the server's response to the last token. */
     void onReply(int code, byte[] token) {
         if (code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code() || code == ErrorCode.AUTH_FAILED.code()) {
-            boolean byPassword = talk.mechanism().equals("DIGEST-MD5");
-            String ofPassword = challenged
+            boolean byPassword = initiator.mechanism().equals("DIGEST-MD5");
+            String passwordProblem = challenged
                     ? "the user is unknown or the password is wrong"
                     : "the server does not accept passwords, perhaps only Kerberos";
-            line.refused("the server rejected the SASL login by " + talk.mechanism() + " with " + login + ": "
-                    + (byPassword ? ofPassword : "the Kerberos ticket was not accepted")
+            connection.refused("the server rejected the SASL login by " + initiator.mechanism() + " with " + login + ": "
+                    + (byPassword ? passwordProblem : "the Kerberos ticket was not accepted")
                     + ". See the server's log");
         } else if (code != 0) {
-            line.refused("the server rejected the SASL login with error " + code);
-        } else if (talk.isComplete()) {
-            line.loggedIn();
+            connection.refused("the server rejected the SASL login with error " + code);
+        } else if (initiator.isComplete()) {
+            connection.loggedIn();
         } else if (token == null) {
-            line.refused("the server did not complete the SASL login with " + login
+            connection.refused("the server did not complete the SASL login with " + login
                     + ": SASL is not configured there, or authentication failed and the server allows that"
                     + " (allowSaslFailedClients)");
         } else {
             challenged = true;
-            work(() -> talk.answer(token));
+            runStep(() -> initiator.answer(token));
         }
     }
 
-    private void work(Step step) {
-        waiting.execute(() -> {
+    private void runStep(Step step) {
+        blockingPool.execute(() -> {
             byte[] token;
             try {
-                token = step.take();
+                token = step.compute();
             } catch (SaslException | RuntimeException refused) {
                 String why = SaslFailure.reason(refused).replace("JAAS login failed for " + login + ": ", "");
-                owner.execute(() -> line.refused("the SASL login with " + login + " failed: " + why));
+                ioThread.execute(() -> connection.refused("the SASL login with " + login + " failed: " + why));
                 return;
             }
-            owner.execute(() -> onStep(token));
+            ioThread.execute(() -> onStep(token));
         });
     }
 
     private void onStep(byte[] token) {
         if (token != null) {
-            line.send(token);
-        } else if (talk.isComplete()) {
-            line.loggedIn();
+            connection.send(token);
+        } else if (initiator.isComplete()) {
+            connection.loggedIn();
         } else {
-            line.refused("the SASL exchange is incomplete, but the client has no further token to send");
+            connection.refused("the SASL exchange is incomplete, but the client has no further token to send");
         }
     }
 }

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Warns when the attempts to connect have failed at all servers, at most once in 30 s. One unreachable server among working ones is normal.
+ * Logs a warning when connection attempts have failed on all servers, at most once in 30 s. One unreachable server among working ones is
+ * normal.
  *
  * <p>Owned by the I/O thread.
  */

@@ -17,7 +17,7 @@ final class Connector {
 
     private static final long PAUSE_MS_MAX = 5_000;
 
-    /** The number of attempts that must fit into the session timeout. */
+    /** The minimum number of connection attempts that must fit into the session timeout. */
     private static final int ATTEMPTS_MIN = 3;
 
     private static final long ATTEMPT_MS_MIN = 5;
@@ -32,7 +32,7 @@ final class Connector {
 
     private long connectedMs;
 
-    /** True from when a connection was left for another server until the attempt there has ended. */
+    /** True from the moment the client leaves a server on purpose until the attempt on the next server has ended. */
     private boolean moving;
 
     private String lastFailure = "no connection attempt has finished yet";
@@ -61,7 +61,7 @@ final class Connector {
         return lastFailure;
     }
 
-    /** Keeps a connection that was about to be left. Returns false if the client has no connection and expects none at once. */
+    /** Cancels a planned switch to another server. Returns false if the client has no connection and does not expect one soon. */
     boolean tryStay() {
         return moving || (link != null && link.stay());
     }
@@ -71,14 +71,15 @@ final class Connector {
     }
 
     void attempt() {
-        // The only server may have just started and may ignore early connections. The session must outlive that.
+        // If there is only one server, it may have just started and may ignore early connections. The session must
+        // survive that.
         int attempts = Math.max(servers.count(), identity.isResumable() ? ATTEMPTS_MIN : 1);
         long limitMs = Math.max(identity.timeoutMs() / attempts, ATTEMPT_MS_MIN);
         link = new Link(session, servers.next(), Session.nowMs() + limitMs);
         link.start();
     }
 
-    /** @param wasOpen whether the last attempt had led to a connection */
+    /** Schedules the next attempt. {@code wasOpen} is true if the last attempt had established a connection. */
     void attemptLater(boolean wasOpen) {
         long pauseMs = wasOpen ? servers.pauseAfterMs(Session.nowMs() - connectedMs) : servers.pauseMs();
         nextAttempt = session.loop().executor().schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
@@ -89,11 +90,11 @@ final class Connector {
         servers.onConnected();
         connectedMs = Session.nowMs();
         if (readOnly) {
-            searchWriter();
+            searchWritableServer();
         }
     }
 
-    /** Returns false if the link has been replaced already. */
+    /** Handles a closed link. Returns false if the link has already been replaced. */
     boolean onClosed(Link from, String why) {
         if (!from.equals(link)) {
             return false;
@@ -116,7 +117,7 @@ final class Connector {
         }
     }
 
-    /** Replaces the servers, and moves if the connected server is not among them. */
+    /** Replaces the server list, and switches to another server if the connected server is not in the new list. */
     void updateServers(ConnectString update) {
         servers.replace(update.servers());
         if (link != null && !servers.contains(link.server())) {
@@ -129,7 +130,7 @@ final class Connector {
         servers.follow(members.servers());
     }
 
-    private void searchWriter() {
+    private void searchWritableServer() {
         writerSearch = WriterSearch.start(session.loop(), options, servers, this::moveTo);
     }
 
@@ -138,7 +139,7 @@ final class Connector {
             servers.prefer(server);
             link.leave("another server accepts writes");
         } else {
-            searchWriter(); // The server was taken off the list meanwhile.
+            searchWritableServer(); // The server has been removed from the list.
         }
     }
 }

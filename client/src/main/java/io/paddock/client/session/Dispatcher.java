@@ -27,8 +27,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Sends the requests of a session in the order of the calls, holds them while there is no connection, and applies the {@link RetryPolicy}.
  *
- * <p>A write is sent again only if neither it nor any later write was executed: a server has throttled it, or has told {@link LostWrites} so. So the
- * executed writes are in the order of the calls, with gaps where the caller got an exception.
+ * <p>A write is sent again only if neither it nor any later write was executed. The client knows this if a server has throttled the write,
+ * or has reported it to {@link LostWrites} as not executed. The executed writes are therefore in the order of the calls, with gaps where
+ * the caller got an exception.
  *
  * <p>Owned by the I/O thread.
  */
@@ -42,10 +43,10 @@ final class Dispatcher {
     private final LostWrites lostWrites;
     private final long waitMs;
 
-    /** Null for none. */
+    /** Null if the client has no retry policy. */
     private final RetryPolicy policy;
 
-    /** Null while the session has no connection. Written by the I/O thread, read by any. */
+    /** Null while the session has no connection. Written by the I/O thread, read by any thread. */
     private volatile Link link;
 
     /** Null unless a retry is backing off. Nothing is sent meanwhile. */
@@ -54,7 +55,7 @@ final class Dispatcher {
     private long lastAccepted;
     private long lastSent;
 
-    /** No request may follow the one that closes the session. */
+    /** True once closeSession has been sent. No request may follow it. */
     private boolean closeSent;
 
     Dispatcher(ClientOptions options, ScheduledExecutorService timer, CallbackQueue callbacks, SessionWatches watches) {
@@ -78,7 +79,7 @@ final class Dispatcher {
         }
     }
 
-    /** Sends the waiting calls, as far as the connection takes them. */
+    /** Sends as many waiting calls as the connection accepts. */
     void pump() {
         while (!waiting.isEmpty() && isSendable()) {
             send(waiting.remove());
@@ -89,7 +90,7 @@ final class Dispatcher {
         callbacks.publish();
     }
 
-    /** Whether the connected server is known to lack this operation of Keeper. Any thread may ask. */
+    /** Returns whether the connected server is known not to support this ClickHouse Keeper operation. May be called from any thread. */
     boolean lacks(OpCode op) {
         Link current = link;
         return current != null && current.features().lacks(op);
@@ -129,7 +130,10 @@ final class Dispatcher {
         link.send(call);
     }
 
-    /** Returns false for a first page of children, which the link sends as a plain getChildren. */
+    /**
+     * Fails a call that the server does not support. Returns false for a first page of children, which the link sends as a plain
+     * getChildren instead.
+     */
     private boolean settleUnsupported(Call<?> call) {
         if (!(call.request() instanceof GetChildrenPage page)) {
             call.settle(ErrorCode.UNIMPLEMENTED.code(), 0, null, watches.table());
@@ -168,7 +172,10 @@ final class Dispatcher {
         to.send(new Call<>(callbacks, OpCode.GET_DATA, null, new GetData(path, false), reader, () -> {}));
     }
 
-    /** Restores the credentials, the watches and a lost sync on a new connection, and asks about the lost writes. The caller continues with {@link #pump}. */
+    /**
+     * Restores the credentials, the watches and a lost sync on a new connection, and queries the results of the lost writes. The caller
+     * continues with {@link #pump}.
+     */
     void onConnected(Link to, long lastZxid) {
         link = to;
         for (Credential credential : credentials) {
@@ -192,7 +199,7 @@ final class Dispatcher {
         }
     }
 
-    /** A late addWatch or removeWatches could undo a later call. */
+    /** Returns whether the operation may be retried after later calls. A late addWatch or removeWatches could undo a later call. */
     private static boolean mayRunLate(OpCode op) {
         return op.kind() == OpCode.Kind.READ && op != OpCode.ADD_WATCH && op != OpCode.REMOVE_WATCHES;
     }
@@ -245,7 +252,7 @@ final class Dispatcher {
         }
     }
 
-    /** @param lastFailure why there is no connection */
+    /** Fails the calls whose deadline has passed. {@code lastFailure} says why there is no connection. */
     void failOverdue(long nowMs, String lastFailure) {
         String why = "no connection came up within " + waitMs + " ms. The last failure: " + lastFailure;
         if (link == null) { // A connection that the client is leaving still gets its responses.
@@ -256,7 +263,7 @@ final class Dispatcher {
         }
     }
 
-    /** The session has ended. No call is carried into the next session, where its caller may no longer hold a lock. */
+    /** Fails all calls when the session has ended. No call is carried into the next session, in which its caller may no longer hold a lock. */
     void failAll(ErrorCode error, String why) {
         cancelBackoff();
         lostWrites.failAll(error, why);

@@ -13,14 +13,17 @@ import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
 
 /**
- * Asks the next server about the writes whose responses were lost with a connection, and completes or requeues their calls (client protocol,
- * section 3.12). The {@link WriteLedger} makes the decisions.
+ * Queries the next server for the results of the writes whose responses were lost when a connection broke, and completes or requeues their
+ * calls (client protocol, section 3.12). The {@link WriteLedger} makes the decisions.
  *
  * <p>A part of the {@link Dispatcher}. Owned by the I/O thread.
  */
 final class LostWrites {
 
-    /** A server closes the connection on a request that is too large. Sending that again until its deadline would stop the whole client. */
+    /**
+     * A write fails after this many lost attempts. A server closes the connection if a request is too large, and resending such a request
+     * until its deadline would block the whole client.
+     */
     private static final int LOSSES_MAX = 3;
 
     /** A server that has just received a snapshot does not know earlier results, but another server may. Each attempt costs a reconnect. */
@@ -32,16 +35,16 @@ final class LostWrites {
     private final WatchTable watches;
     private final Runnable onAllResolved;
 
-    /** How the writes were lost, for messages. */
-    private String loss;
+    /** Why the responses were lost. Used in error messages. */
+    private String lossReason;
 
-    /** How many connections were given up to ask another server about these writes. */
-    private int serversLeft;
+    /** The number of connections that were closed in order to query another server about these writes. */
+    private int abandonedConnections;
 
-    /** The connection that was given up last. Its remaining reports are ignored. */
-    private Link left;
+    /** The latest connection that was closed for that purpose. Its remaining responses are ignored. */
+    private Link abandoned;
 
-    /** The error of the calls that fail now. */
+    /** The error code for the calls that are currently being failed. */
     private ErrorCode error = ErrorCode.CONNECTION_LOSS;
 
     LostWrites(WaitingCalls waiting, CallbackQueue callbacks, WatchTable watches, Runnable onAllResolved) {
@@ -61,24 +64,24 @@ final class LostWrites {
 
     void onDisconnected(String why) {
         if (isEmpty()) {
-            loss = why;
-            serversLeft = 0;
+            lossReason = why;
+            abandonedConnections = 0;
         }
         ledger.onDisconnected();
     }
 
-    /** Call after the credentials and watches are sent: events must precede the results that show their changes. */
+    /** Must be called after the credentials and watches are sent, because a watch event must arrive before any result that shows its change. */
     void onConnected(Link to) {
         if (!to.tracksWrites()) {
             failAll(ErrorCode.CONNECTION_LOSS, to.server() + " does not report the results of writes");
             return;
         }
-        for (GetWriteResult question : ledger.questions()) {
-            to.send(new Call<>(callbacks, question.op(), null, question, new Report(to), () -> {}));
+        for (GetWriteResult query : ledger.questions()) {
+            to.send(new Call<>(callbacks, query.op(), null, query, new Report(to), () -> {}));
         }
     }
 
-    /** Reads the response to the question about the oldest lost write. */
+    /** Reads the response to the query about the oldest lost write. */
     private final class Report implements ReplyReader<Void> {
         private final Link from;
 
@@ -89,12 +92,12 @@ final class LostWrites {
         @Override
         public Void read(WireInput body, long zxid) {
             WriteResultReply reply = WriteResultReply.read(body);
-            if (from.equals(left)) {
+            if (from.equals(abandoned)) {
                 return null;
             } else if (reply.status() == WriteStatus.UNKNOWN
-                    && serversLeft < Math.min(OTHER_SERVERS_MAX, from.otherServers())) {
-                serversLeft++;
-                left = from;
+                    && abandonedConnections < Math.min(OTHER_SERVERS_MAX, from.otherServers())) {
+                abandonedConnections++;
+                abandoned = from;
                 from.close("it does not remember a lost write, and another server may");
                 return null;
             } else if (reply.status() == WriteStatus.UNKNOWN) {
@@ -109,7 +112,7 @@ final class LostWrites {
 
         @Override
         public Void refused(int code, OpCode op, String path) {
-            if (from.equals(left)) {
+            if (from.equals(abandoned)) {
                 return null;
             }
             failOldest("asking " + from.server() + " for the write's result failed with error " + code);
@@ -136,14 +139,14 @@ final class LostWrites {
         }
     }
 
-    /** Call only while no question is in flight. */
+    /** Fails the lost writes whose deadline has passed. Must not be called while a query is in flight. */
     void failOverdue(long nowMs, String why) {
         while (!isEmpty() && nowMs > ledger.oldestLost().waitUntilMs) {
             failOldest(why);
         }
     }
 
-    /** Call only while no question is in flight. */
+    /** Fails all lost writes. Must not be called while a query is in flight. */
     void failAll(ErrorCode with, String why) {
         error = with;
         while (!isEmpty()) {
@@ -155,16 +158,16 @@ final class LostWrites {
     private void failOldest(String why) {
         Call<?> call = ledger.oldestLost();
         ledger.resolveOldest(WriteStatus.UNKNOWN);
-        call.settleUnknown(error, loss + "; " + why);
+        call.settleUnknown(error, lossReason + "; " + why);
     }
 
     private void sendAgain(Call<?> call) {
         if (Session.nowMs() > call.waitUntilMs) {
-            call.settleUnsent(error, loss + "; the write was not executed, and its deadline has passed");
+            call.settleUnsent(error, lossReason + "; the write was not executed, and its deadline has passed");
         } else if (++call.losses == LOSSES_MAX) {
             call.settleUnsent(
                     error,
-                    loss + "; the write was not executed on " + LOSSES_MAX
+                    lossReason + "; the write was not executed on " + LOSSES_MAX
                             + " connections. It, or a request near it, may exceed the servers' jute.maxbuffer");
         } else {
             waiting.putBack(call);
@@ -174,7 +177,7 @@ final class LostWrites {
     private void skip(Call<?> call) {
         call.settleUnsent(
                 error,
-                loss
+                lossReason
                         + "; the write was not executed, and sending it again would put it after a later write or addAuth");
     }
 }

@@ -18,19 +18,19 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The request for one page of children, and the reader of its response. Immutable.
  *
- * <p>The children of one multi share a czxid, and the server's cursor counts them. A deletion among them would shift that count and hide a child.
- * So the next request starts at the first child of the czxid again, and the reader drops the names that it has returned already. Each such
- * request doubles in size, which keeps the total work linear.
+ * <p>The children created by one multi share a czxid, and the server's cursor is an offset among them. A deletion among them would shift
+ * that offset and hide a child. So the next request starts at the first child of the czxid again, and the reader drops the names that it
+ * has returned already. Each such request doubles in size, which keeps the total work linear.
  *
  * @param parentCzxid identifies the parent of the earlier pages; unused on the first page
- * @param returned the names of the request's czxid that earlier pages have returned
+ * @param returned the names of the children with the request's czxid that earlier pages have returned
  */
 record PageRead(SessionClient client, String path, GetChildrenPage request, long parentCzxid, Set<String> returned)
         implements ReplyReader<ChildPage> {
 
     private static final int PAGE_NAMES = 1_000;
 
-    /** Below every czxid, so that only a first page has it. */
+    /** Lower than every czxid, so only the request for a first page uses it. */
     private static final long START = -1;
 
     static PageRead first(SessionClient client, String path, Path serverPath) {
@@ -67,8 +67,8 @@ record PageRead(SessionClient client, String path, GetChildrenPage request, long
         int offset = reply.nextOffset();
         boolean exceedsOneResponse = reply.nextCzxid() == request.minCzxid()
                 && (request.czxidOffset() > 0 || names.size() < request.maxReturned());
-        if (exceedsOneResponse) { // Only the offset can advance. No multi within the server's jute.maxbuffer creates so
-            // many children.
+        if (exceedsOneResponse) {
+            // Only the offset can advance. No multi within the server's jute.maxbuffer creates this many children.
             return next(reply, PAGE_NAMES, offset, returned);
         }
         return next(reply, PAGE_NAMES + 2 * offset, 0, Set.copyOf(names.subList(names.size() - offset, names.size())));

@@ -10,51 +10,51 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notifies the listeners of one request of its outcome. Thread-safe. */
+/** Reports the start and the outcome of one request to the request listeners. Thread-safe. */
 final class RequestOutcomeNotifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestOutcomeNotifier.class);
 
-    private record End(Throwable failure, Runnable completion) {}
+    private record Outcome(Throwable failure, Runnable completion) {}
 
-    /** Not told yet. The last to see the beginning is the first to see the end, as scopes nest. */
-    private final Deque<Consumer<Throwable>> waiting = new ConcurrentLinkedDeque<>();
+    /** The callbacks that have not been notified yet. They run in reverse order of the listeners, so that tracing scopes nest properly. */
+    private final Deque<Consumer<Throwable>> pending = new ConcurrentLinkedDeque<>();
 
-    private final AtomicReference<End> first = new AtomicReference<>();
+    private final AtomicReference<Outcome> firstOutcome = new AtomicReference<>();
 
-    /** Shows the listeners that the request begins. */
+    /** Notifies the listeners that the request is starting. */
     RequestOutcomeNotifier(List<RequestListener> listeners, OpCode op, String path) {
         for (RequestListener listener : listeners) {
             try {
-                Consumer<Throwable> ending = listener.onRequest(op, path);
-                if (ending != null) {
-                    waiting.push(ending);
+                Consumer<Throwable> callback = listener.onRequest(op, path);
+                if (callback != null) {
+                    pending.push(callback);
                 }
-            } catch (Throwable e) { // The caller may be a step of a recipe, which must go on.
+            } catch (Throwable e) { // The caller may be a step of a recipe, which must continue.
                 LOG.warn("A request listener threw an exception; the client continues.", e);
             }
         }
     }
 
     /**
-     * Tells the listeners, and then the caller. Of an answer and a cancellation that come at once, all of them get the first. The second
-     * does not wait for a listener that is being told: it may hold a lock which that one needs.
+     * Notifies the listeners, and then the caller. If a response and a cancellation race, all of them get the outcome that came first. The
+     * thread that loses the race does not wait for a running listener, because it may hold a lock that the listener needs.
      *
-     * @param failure null for none
-     * @param completion tells the caller of this end; may be run twice, and by another thread
-     * @return whether this end was the first
+     * @param failure the failure, or null after a success
+     * @param completion delivers this outcome to the caller; it may run twice, and on another thread
+     * @return whether this outcome was the first
      */
     boolean tryEnd(Throwable failure, Runnable completion) {
-        boolean isFirst = first.compareAndSet(null, new End(failure, completion));
-        End end = first.get();
-        for (Consumer<Throwable> listener = waiting.poll(); listener != null; listener = waiting.poll()) {
+        boolean isFirst = firstOutcome.compareAndSet(null, new Outcome(failure, completion));
+        Outcome outcome = firstOutcome.get();
+        for (Consumer<Throwable> listener = pending.poll(); listener != null; listener = pending.poll()) {
             try {
-                listener.accept(end.failure);
+                listener.accept(outcome.failure);
             } catch (Throwable e) {
                 LOG.warn("A request listener threw an exception; the client continues.", e);
             }
         }
-        end.completion.run();
+        outcome.completion.run();
         return isFirst;
     }
 }

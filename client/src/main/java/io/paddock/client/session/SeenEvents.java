@@ -15,79 +15,87 @@ final class SeenEvents {
 
     private record Event(WatcherEvent event, long zxid) {}
 
-    /** Of all events. */
+    /** The highest zxid of any event. */
     private long lastZxid;
-    /** The watches were set again, and that is not answered. */
+    /** True from when the watches are sent on a new connection until a server has confirmed them. */
     private boolean resetting;
 
-    /** What the watches have missed is not to be had: they were those of another session, or the data were set back. */
-    private boolean missedUnknown;
+    /**
+     * True if the missed events cannot be replayed: the watches come from another session, the server has dropped events, or the ensemble's
+     * data was rolled back.
+     */
+    private boolean replayImpossible;
 
-    private long missedNothingUntil;
-    /** Behind that: those of the last transaction, or all since the watches were to be set again. */
-    private final List<Event> told = new ArrayList<>();
-    /** Of these, what the new server will repeat. */
-    private final List<Event> repeated = new ArrayList<>();
+    private long completeUntilZxid;
+    /**
+     * The events delivered after {@link #completeUntilZxid}: those of the last transaction, or all events since the client began to restore
+     * the watches.
+     */
+    private final List<Event> delivered = new ArrayList<>();
+    /** The events in {@link #delivered} that the new server will send again. */
+    private final List<Event> expectedDuplicates = new ArrayList<>();
 
-    /** The highest zxid that any event had. */
+    /** Returns the highest zxid of any event. */
     long lastZxid() {
         return lastZxid;
     }
 
     /**
-     * A new connection sets the watches again. Gives the zxid behind which they may have missed something; negative if it is unknown.
+     * Called when a new connection restores the watches. Returns the zxid after which they may have missed events, or a negative value if
+     * it is unknown.
      *
-     * @param repliesZxid everything that happened before is known: a server tells events before what shows the change
+     * @param repliesZxid the highest zxid of any response. No earlier event is missing, because a server sends an event before any response
+     *     that shows the change.
      */
     long onReset(long repliesZxid) {
         if (!resetting) {
-            missedNothingUntil = Math.max(repliesZxid, lastZxid - 1);
-            told.removeIf(event -> event.zxid <= missedNothingUntil);
+            completeUntilZxid = Math.max(repliesZxid, lastZxid - 1);
+            delivered.removeIf(event -> event.zxid <= completeUntilZxid);
         }
         resetting = true;
-        repeated.clear();
-        repeated.addAll(told);
-        return missedUnknown ? -1 : missedNothingUntil;
+        expectedDuplicates.clear();
+        expectedDuplicates.addAll(delivered);
+        return replayImpossible ? -1 : completeUntilZxid;
     }
 
-    /** The watches are set: what comes from now on happens now, as far as that server is. */
+    /** Called when the server has restored the watches. All further events are new changes on that server, not replayed events. */
     void onResetDone() {
         resetting = false;
-        missedUnknown = false;
-        repeated.clear();
-        told.removeIf(event -> event.zxid < lastZxid);
+        replayImpossible = false;
+        expectedDuplicates.clear();
+        delivered.removeIf(event -> event.zxid < lastZxid);
     }
 
-    /** No replay can be complete: the watches go on in another session, or the server has dropped events. */
+    /** Called when no replay can be complete, because the watches continue in another session or the server has dropped events. */
     void onEventsLost() {
-        missedUnknown = true;
+        replayImpossible = true;
     }
 
-    /** The data were set back: what was seen is no more. */
+    /** Discards the event history. Called when the ensemble's data has been rolled back to an earlier state. */
     void forget() {
         lastZxid = 0;
         resetting = false;
-        missedUnknown = true;
-        told.clear();
+        replayImpossible = true;
+        delivered.clear();
     }
 
-    /** False if it was told on an earlier connection. */
+    /** Records an event. Returns false if the event was already delivered on an earlier connection. */
     boolean isNew(WatcherEvent event, long zxid) {
         if (zxid <= 0) {
-            return true; // It stands for no single change.
+            return true; // The event does not belong to a single change.
         }
-        Event one = new Event(event, zxid);
-        if (!repeated.isEmpty() && repeated.remove(one)) {
+        Event received = new Event(event, zxid);
+        if (!expectedDuplicates.isEmpty() && expectedDuplicates.remove(received)) {
             return false;
         }
         if (zxid > lastZxid) {
             lastZxid = zxid;
             if (!resetting) {
-                told.clear();
+                delivered.clear();
             }
         }
         if (resetting || zxid == lastZxid) {
-            told.add(one);
+            delivered.add(received);
         }
         return true;
     }

@@ -15,13 +15,13 @@ import io.paddock.common.protocol.RaiseVersions;
  */
 final class ServerFeatures {
 
-    /** Null until probed. */
+    /** Whether the server supports paging; null until probed. */
     private Boolean paging;
 
-    /** Null until probed. */
+    /** Whether the server supports {@link RaiseVersions}; null until probed. */
     private Boolean raising;
 
-    /** Null until probed. Written by the I/O thread, read by any. */
+    /** The server's ClickHouse Keeper feature flags; null until probed. Written by the I/O thread, read by any thread. */
     private volatile byte[] keeperFlags;
 
     private boolean probing;
@@ -45,7 +45,7 @@ final class ServerFeatures {
         return probing;
     }
 
-    /** @param found null if the server responded with an error */
+    /** Records the result of a probe. {@code found} is null if the server responded with an error. */
     void onProbed(Path probe, NodeData found) {
         probing = false;
         if (probe.equals(GetChildrenPage.PROBE)) {
@@ -53,13 +53,13 @@ final class ServerFeatures {
         } else if (probe.equals(RaiseVersions.PROBE)) {
             raising = found != null;
         } else {
-            // Anybody can store a znode at this path, also on ZooKeeper. Only the server's own flags have no czxid.
+            // Any client can create a znode at this path, even on ZooKeeper. Only the server's own flags have czxid 0.
             boolean announced = found != null && found.stat().czxid() == 0 && found.data() != null;
             keeperFlags = announced ? found.data() : new byte[0];
         }
     }
 
-    /** Whether a probe has shown that the server lacks this operation of Keeper. Any thread may ask. */
+    /** Returns whether a probe has shown that the server does not support this ClickHouse Keeper operation. May be called from any thread. */
     boolean lacks(OpCode op) {
         return keeperFlags != null && !offers(op);
     }

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a client's session: its states, its expiry and its end. The {@link Connector} finds it a server, and the {@link Dispatcher} carries its
- * requests.
+ * Manages the lifecycle of a client's session: its states, its expiry and its end. The {@link Connector} chooses the server, and the
+ * {@link Dispatcher} sends the requests.
  *
  * <p>Owned by the I/O thread, except where a comment says otherwise.
  */
@@ -49,7 +49,7 @@ final class Session {
     private final Chroot chroot;
     private final CallbackQueue callbacks;
 
-    /** Delivers to the recipes, which must not wait for the application's callbacks. */
+    /** The callback queue of the recipes, which must not wait for the application's callbacks. */
     private final CallbackQueue steps;
 
     private final Connector connector;
@@ -63,10 +63,10 @@ final class Session {
     /** Used by any thread. */
     private final List<SessionListener> listeners;
 
-    /** Written by the I/O thread, read by any. */
+    /** Written by the I/O thread, read by any thread. */
     private volatile SessionState state = SessionState.CONNECTING;
 
-    /** Until when the session is known to be alive: ms of the session's clock. Written by the I/O thread, read by any. */
+    /** The time, by {@link #nowMs}, until which the session is known to be alive. Written by the I/O thread, read by any thread. */
     private volatile long confirmedUntilMs;
 
     private final SessionIdentity identity;
@@ -74,17 +74,17 @@ final class Session {
     private final Ticker ticker;
     private final ConnectFailures connectFailures = new ConnectFailures(LOG::warn);
 
-    /** The state that the open connection will give the session; null if no such change is due. */
+    /** The state that the session enters when the server first responds on the open connection; null if no such change is pending. */
     private SessionState stateWhenServed;
 
-    /** SASL authentication has succeeded. */
+    /** True once SASL authentication has succeeded. */
     private boolean loggedIn;
 
-    /** The recipes were told that the session is in doubt, although its connection is open. */
-    private boolean doubted;
+    /** True if the recipes were last notified that the session is unconfirmed, although its connection is open. */
+    private boolean reportedUnconfirmed;
 
     private boolean over;
-    /** Why it is over. Written by the I/O thread before the state, read by any. */
+    /** Why the session has ended. Written by the I/O thread before {@link #state}, read by any thread. */
     private volatile String endReason;
 
     private boolean abandoned;
@@ -128,7 +128,7 @@ final class Session {
         });
     }
 
-    // ---- What any thread may use.
+    // ---- Methods that any thread may call.
 
     ClientOptions options() {
         return options;
@@ -154,7 +154,7 @@ final class Session {
         return steps;
     }
 
-    /** Runs the task as a callback, after those that are waiting. */
+    /** Runs the task in the application's callback queue, after the callbacks that are already queued. */
     void callBack(Runnable task) {
         execute(() -> {
             callbacks.add(task::run);
@@ -162,7 +162,10 @@ final class Session {
         });
     }
 
-    /** Whether a server has confirmed the session recently. The caller reads the clock, so this holds even if the I/O thread is blocked. */
+    /**
+     * Returns whether a server has confirmed the session recently. The calling thread reads the clock, so the result is correct even if the
+     * I/O thread is blocked.
+     */
     boolean isConfirmed() {
         return nowMs() - confirmedUntilMs <= 0;
     }
@@ -183,13 +186,13 @@ final class Session {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Hands a call over. */
+    /** Passes a call to the I/O thread. */
     void submit(Call<?> call) {
         if (outbox.push(call)) {
             try {
                 loop.executor().execute(this::acceptAll);
             } catch (RejectedExecutionException e) {
-                failAllHere();
+                failAllWithoutLoop();
             }
         }
     }
@@ -210,8 +213,8 @@ final class Session {
         return future;
     }
 
-    /** Takes watches away without the server; fails with this if there are none. */
-    CallbackFuture<Void> forgetWatches(String path, WatchType type, ClientException none) {
+    /** Removes watches locally, without a request to the server. Fails with the given exception if there are no such watches. */
+    CallbackFuture<Void> forgetWatches(String path, WatchType type, ClientException noWatchesFailure) {
         CallbackFuture<Void> future = new CallbackFuture<>(callbacks);
         execute(() -> {
             if (over) {
@@ -223,7 +226,7 @@ final class Session {
                 if (removed) {
                     future.complete(null);
                 } else {
-                    future.completeExceptionally(none);
+                    future.completeExceptionally(noWatchesFailure);
                 }
             });
             callbacks.publish();
@@ -231,7 +234,7 @@ final class Session {
         return future;
     }
 
-    /** Takes one one-shot watcher away, without the server. */
+    /** Removes one one-shot watcher locally, without a request to the server. */
     void forgetWatcher(String path, Watcher watcher) {
         execute(() -> watches.table().forget(path, watcher));
     }
@@ -248,7 +251,7 @@ final class Session {
         return end;
     }
 
-    /** Leaves the session to its timeout. */
+    /** Closes the client without closing the session. The server expires the session after its timeout. */
     void abandon(Runnable done) {
         execute(() -> {
             abandoned = true;
@@ -266,12 +269,15 @@ final class Session {
         try {
             loop.executor().execute(task);
         } catch (RejectedExecutionException e) {
-            runHere(task);
+            runWithoutLoop(task);
         }
     }
 
-    /** The loop has ended, and with it every session that ever ran on it; one that never did ends here. */
-    private synchronized void runHere(Runnable task) {
+    /**
+     * Runs the task on the calling thread, because the loop has terminated. The loop has closed every session that started on it. A session
+     * that never started is closed here.
+     */
+    private synchronized void runWithoutLoop(Runnable task) {
         if (!over) {
             over = true;
             state = SessionState.CLOSED;
@@ -280,8 +286,8 @@ final class Session {
         task.run();
     }
 
-    /** The loop is gone: nobody else will empty the outbox. */
-    private synchronized void failAllHere() {
+    /** Fails the calls in the outbox on the calling thread, because the loop has terminated and cannot do so. */
+    private synchronized void failAllWithoutLoop() {
         for (Call<?> call = outbox.takeAll(); call != null; call = call.next) {
             var unused = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
         }
@@ -330,8 +336,8 @@ final class Session {
     }
 
     /**
-     * A server has responded to a request that was sent at that time. The time of the response proves nothing, because the response may have
-     * waited in a buffer while this process was paused.
+     * Called when a server has responded to a request that was sent at {@code sentMs}. The time of the response proves nothing, because the
+     * response may have waited in a buffer while this process was paused.
      */
     void onConfirmed(long sentMs) {
         long untilMs = sentMs + identity.timeoutMs() * 2L / 3;
@@ -417,8 +423,8 @@ final class Session {
     }
 
     /**
-     * A server with a slow disk restores the watches seconds after its connect response. Until then, the holder of a lock would not learn that
-     * its znode is gone. So a session with watches is connected only from its first response or event.
+     * A server with a slow disk may restore the watches seconds after its connect response. Until then, the holder of a lock would not
+     * learn that its znode is gone. A session with watches therefore counts as connected only after its first response or event.
      */
     void onServed() {
         if (stateWhenServed != null) {
@@ -490,7 +496,8 @@ final class Session {
     }
 
     /**
-     * SASL authentication has failed, on either side. If it succeeded before, it may succeed again when the KDC is back, or at another server.
+     * Called when SASL authentication has failed on the client or on the server. If it has succeeded before, the client reconnects, because
+     * it may succeed again when the KDC recovers, or on another server.
      */
     void onLoginRefused(Link from, String why) {
         if (loggedIn) {
@@ -505,7 +512,7 @@ final class Session {
 
     private void onTick() {
         long nowMs = nowMs();
-        keepTicketFresh();
+        renewTicketIfDue();
         if (callbacks.isStuck(nowMs) && callbacks.isExecutorEnded()) {
             callbacks.rescue();
         }
@@ -518,18 +525,19 @@ final class Session {
                 expireIfTooLate();
             }
         }
-        reportDoubt();
+        reportConfirmationChange();
         callbacks.publish();
     }
 
     /**
-     * Events and late responses keep a connection open, but do not show that the server hears the client. Closing the connection instead would fail
-     * the requests of a client that merely has a long pipeline.
+     * Notifies the recipes when the session becomes unconfirmed, and when it is confirmed again. Events and late responses keep a
+     * connection open, but do not show that the server receives the client's requests. Closing the connection instead would fail the
+     * requests of a client that merely has a long pipeline.
      */
-    private void reportDoubt() {
-        if (state.isConnected() && doubted == isConfirmed()) {
-            doubted = !doubted;
-            SessionState reported = doubted ? SessionState.CONNECTING : state;
+    private void reportConfirmationChange() {
+        if (state.isConnected() && reportedUnconfirmed == isConfirmed()) {
+            reportedUnconfirmed = !reportedUnconfirmed;
+            SessionState reported = reportedUnconfirmed ? SessionState.CONNECTING : state;
             for (SessionListener listener : listeners) {
                 if (listener instanceof RecipeListener) {
                     steps.add(() -> listener.onSession(reported));
@@ -538,7 +546,7 @@ final class Session {
         }
     }
 
-    private void keepTicketFresh() {
+    private void renewTicketIfDue() {
         if (loggedIn && options.sasl().isStale()) {
             loop.connectingPool().execute(() -> {
                 try {
@@ -578,10 +586,10 @@ final class Session {
         callbacks.publish();
     }
 
-    /** The application has closed the loop before its client. */
+    /** Called if the application closes the loop before it closes the client. */
     private void endWithLoop() {
         finish(SessionState.CLOSED, "the I/O thread of the client was closed");
-        end.leave(); // Nobody will look after the callbacks any more.
+        end.leave(); // Without the loop, no thread can monitor the remaining callbacks.
     }
 
     private void finish(SessionState last, String why) {
@@ -604,7 +612,7 @@ final class Session {
                 abandoned ? "is left to its timeout" : "has ended: " + last);
         acceptAll(); // Calls that came after the end fail now.
         steps.add(() -> {
-            // After the callbacks with which the recipes report the end.
+            // These run after the callbacks with which the recipes report the end of the session.
             callBack(reportClosed);
             callBack(end::leave);
         });
@@ -621,7 +629,10 @@ final class Session {
         }
     }
 
-    /** The application closes the client; the call is the last of this session. On the I/O thread, in its turn. */
+    /**
+     * Called on the I/O thread when the application closes the client, after all earlier calls were accepted. This call is the session's
+     * last.
+     */
     void onClose(Call<Void> call) {
         if (over) {
             call.settleLocally(null);
@@ -641,7 +652,7 @@ final class Session {
                             },
                             Math.max(identity.timeoutMs() / 3, 1),
                             TimeUnit.MILLISECONDS);
-            dispatcher.endBackoff(); // The waiting calls go before the close.
+            dispatcher.endBackoff(); // The waiting calls are sent before the close.
         }
     }
 
@@ -653,7 +664,7 @@ final class Session {
         return last == SessionState.AUTH_FAILED ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED;
     }
 
-    /** Why the session is over, as a clause. Any thread. */
+    /** Returns why the session has ended, as a clause for an error message. May be called from any thread. */
     String whyOver() {
         return endReason == null ? "the session is over: " + state : endReason;
     }
@@ -664,7 +675,7 @@ final class Session {
             return;
         }
         state = next;
-        doubted = false;
+        reportedUnconfirmed = false;
         for (SessionListener listener : listeners) {
             CallbackQueue queue = listener instanceof RecipeListener ? steps : callbacks;
             queue.add(() -> listener.onSession(next));

@@ -9,7 +9,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Calls that wait to be sent, in the order of the calls. A lost sync is sent before them, so that they see no older data than they would have.
+ * Calls that wait to be sent, in the order of the calls. If a sync was lost, it is sent again before them, so that they do not see older
+ * data than the sync would have guaranteed.
  *
  * <p>Owned by the I/O thread.
  */
@@ -17,10 +18,10 @@ final class WaitingCalls {
 
     private final Queue<Call<?>> calls = new ArrayDeque<>();
 
-    /** These have had their turn, so all of them are older than those in {@link #calls}. */
+    /** Calls that were dequeued once and then put back. All of them are older than the calls in {@link #calls}. */
     private final Queue<Call<?>> putBack = new PriorityQueue<>(Comparator.comparingLong(call -> call.order));
 
-    /** Null for none. */
+    /** The latest sync that got no response, or null. */
     private ClientRequest lostSync;
 
     boolean isEmpty() {
@@ -31,7 +32,7 @@ final class WaitingCalls {
         calls.add(call);
     }
 
-    /** Returns a call whose turn has come to its place in the order. */
+    /** Puts a dequeued call back at its original position in the order. */
     void putBack(Call<?> call) {
         putBack.add(call);
     }
