@@ -6,8 +6,8 @@ import io.paddock.client.Watcher;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the events of persistent watches that wait in the callback queue. Above the limit, one {@link Kind#EVENTS_MISSED} replaces the events of a
- * watch. The client cannot stop reading instead: it would then notice neither a dead connection nor a lost lock.
+ * Bounds the events of persistent watches that wait in the callback queue. Above the limit, one {@link Kind#EVENTS_MISSED} replaces the
+ * events of a watch. The client cannot apply backpressure instead, because it would then notice neither a dead connection nor a lost lock.
  *
  * <p>Nothing else in the queue needs this limit, because {@code outstandingMax} bounds the results of requests and of recipes, and each one-time
  * event has a request of its own.
@@ -19,7 +19,7 @@ public final class EventBacklog {
     /** About 200,000 events with short paths. */
     private static final long BYTES_MAX = 32 << 20;
 
-    /** The estimated heap for a waiting event, without the characters of its path. */
+    /** The estimated heap size of a waiting event, without the characters of its path. */
     private static final int EVENT_BYTES = 128;
 
     private final CallbackQueue callbacks;
@@ -34,7 +34,7 @@ public final class EventBacklog {
         private final String path;
         private final Watcher watcher;
 
-        /** An {@link Kind#EVENTS_MISSED} is waiting, and covers every event until its delivery starts. */
+        /** True while an {@link Kind#EVENTS_MISSED} is queued. It covers every event that is dropped before its delivery starts. */
         private volatile boolean missing;
 
         public Subscriber(String path, Watcher watcher) {
