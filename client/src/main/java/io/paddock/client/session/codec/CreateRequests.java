@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Builds every create request of a client, single or in a transaction, so that none can miss the default ACL.
+ * Builds every create request of a client, single or in a transaction, so that the default ACL is always applied.
  *
- * @param defaultAcl null if the client has none
+ * @param defaultAcl returns the default ACL for a path; null if the client has no default ACL
  */
 public record CreateRequests(Chroot chroot, Function<String, List<Acl>> defaultAcl) {
 

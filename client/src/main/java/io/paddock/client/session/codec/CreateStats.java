@@ -28,7 +28,7 @@ final class CreateStats {
                 node.data() == null ? 0 : node.data().length);
     }
 
-    /** Takes the missing times from any stat that the server has sent. */
+    /** Fills in the missing times from any stat that the server has sent. */
     static List<Object> withSharedTime(List<Object> results) {
         for (Object result : results) {
             Stat stat = result instanceof Created created ? created.stat() : (Stat) result;
