@@ -5,10 +5,13 @@ import io.paddock.client.Transaction;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** What the recipes need from a client beyond its public API. Usable by any thread. */
+/** The operations that the recipes need from a client beyond its public API. Thread-safe. */
 public interface RecipeSupport {
 
-    /** With another implementation of {@link Client}, the recipes' steps run in that client's callbacks, and recipe objects share nothing. */
+    /**
+     * Returns the client's recipe support. For other implementations of {@link Client}, the recipes' steps run in that client's callbacks,
+     * and recipe objects share no state.
+     */
     static RecipeSupport of(Client client) {
         if (client instanceof RecipeSupport support) {
             return support;
@@ -42,9 +45,9 @@ public interface RecipeSupport {
     }
 
     /**
-     * Returns a view of the same session whose results, events and session states bypass the application's callback queue. They are delivered one
-     * at a time and in the server's order. Code that runs there must not block, so it must neither call the application nor complete a future that
-     * the application has.
+     * Returns a view of the same session whose results, events and session states bypass the application's callback queue. They are
+     * delivered one at a time and in the server's order. Code that runs there must not block, so it must neither call the application nor
+     * complete a future that the application holds.
      *
      * <p>The view's state is connected only while a server has confirmed the session within 2/3 of its timeout. Its session listeners also learn
      * when that deadline passes, and when a server confirms the session again.
@@ -54,7 +57,10 @@ public interface RecipeSupport {
     /** Runs the task in the application's callback queue. */
     void callBack(Runnable task);
 
-    /** Changes the number of recipes' results that the application has yet to get. Returns how many more {@code outstandingMax} allows. */
+    /**
+     * Adds {@code change} to the number of recipe results that the application has not received yet. Returns how many more results
+     * {@code outstandingMax} allows.
+     */
     int countResults(int change);
 
     /** Returns the state that all recipe objects of this client and its views share. A recipe removes its entries when it is done. */

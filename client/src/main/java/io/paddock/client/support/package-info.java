@@ -1,5 +1,6 @@
 /**
- * What the recipes need from an implementation of the client beyond its public methods. It keeps them independent of the application's threads.
+ * The operations that the recipes need from a client implementation beyond its public methods. They make the recipes independent of the
+ * application's threads.
  *
  * <p><b>Owner:</b> none. <b>Uses:</b> {@code client}.
  *
