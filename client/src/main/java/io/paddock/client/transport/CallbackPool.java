@@ -19,17 +19,17 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class CallbackPool implements Executor {
 
-    /** A task that has waited so long doubles the threads. */
-    private static final long PATIENCE_MS = 20;
+    /** If a task has waited this long to start, the pool doubles its number of threads. */
+    private static final long GROW_AFTER_MS = 20;
 
     private final int threadsMin;
     private final ScheduledExecutorService timer;
     private final ThreadPoolExecutor pool;
-    private final AtomicLong given = new AtomicLong();
-    private final AtomicLong begun = new AtomicLong();
-    private final AtomicLong ended = new AtomicLong();
-    private final AtomicBoolean watched = new AtomicBoolean();
-    private volatile boolean timerEnds;
+    private final AtomicLong submitted = new AtomicLong();
+    private final AtomicLong started = new AtomicLong();
+    private final AtomicLong finished = new AtomicLong();
+    private final AtomicBoolean checkScheduled = new AtomicBoolean();
+    private volatile boolean timerStopped;
 
     CallbackPool(ThreadFactory threads, int threadsMin, ScheduledExecutorService timer) {
         this.threadsMin = threadsMin;
@@ -41,60 +41,63 @@ final class CallbackPool implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        given.incrementAndGet();
+        submitted.incrementAndGet();
         pool.execute(() -> {
-            begun.incrementAndGet();
+            started.incrementAndGet();
             try {
                 task.run();
             } finally {
-                ended.incrementAndGet();
+                finished.incrementAndGet();
             }
         });
-        watchIfBusy();
+        scheduleCheckIfBusy();
     }
 
-    private long unended() {
-        long endedFirst = ended.get();
-        return given.get() - endedFirst;
+    private long unfinished() {
+        long finishedBefore = finished.get();
+        return submitted.get() - finishedBefore;
     }
 
-    /** The timer looks no more, and the clients have last things to tell: each task gets a thread at once, and no thread stays idle. */
+    /**
+     * Called when the timer stops, while the clients still have their final callbacks to run. From then on, each task gets a thread
+     * immediately, and idle threads exit immediately.
+     */
     void onTimerEnds() {
-        timerEnds = true;
+        timerStopped = true;
         pool.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
-        watchIfBusy();
+        scheduleCheckIfBusy();
     }
 
-    /** How many there may be now. */
+    /** Returns the current maximum number of threads. */
     int threadsMax() {
         return pool.getMaximumPoolSize();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail.
-    private void watchIfBusy() {
-        if (unended() <= threadsMin && threadsMax() == threadsMin) {
+    @SuppressWarnings("FutureReturnValueIgnored") // The scheduled check does not fail.
+    private void scheduleCheckIfBusy() {
+        if (unfinished() <= threadsMin && threadsMax() == threadsMin) {
             return;
         }
-        if (timerEnds) {
-            resize(unended());
-        } else if (watched.compareAndSet(false, true)) {
-            long givenSoFar = given.get();
+        if (timerStopped) {
+            resize(unfinished());
+        } else if (checkScheduled.compareAndSet(false, true)) {
+            long submittedSoFar = submitted.get();
             try {
-                timer.schedule(() -> look(givenSoFar), PATIENCE_MS, TimeUnit.MILLISECONDS);
+                timer.schedule(() -> checkBacklog(submittedSoFar), GROW_AFTER_MS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException closed) {
                 onTimerEnds();
             }
         }
     }
 
-    private void look(long givenThen) {
+    private void checkBacklog(long submittedEarlier) {
         long threads = threadsMax();
-        resize(Math.min(unended(), begun.get() < givenThen ? 2 * threads : threads));
-        watched.set(false);
-        watchIfBusy();
+        resize(Math.min(unfinished(), started.get() < submittedEarlier ? 2 * threads : threads));
+        checkScheduled.set(false);
+        scheduleCheckIfBusy();
     }
 
-    /** Threads beyond that number end when their tasks have. */
+    /** Sets the number of threads. Excess threads exit when their current tasks have finished. */
     private synchronized void resize(long wanted) {
         int threads = (int) Math.max(threadsMin, wanted);
         if (threads < threadsMax()) {
@@ -106,7 +109,7 @@ final class CallbackPool implements Executor {
         try {
             pool.setCorePoolSize(threads);
         } catch (OutOfMemoryError noMoreThreads) {
-            // Else each later task would try to start one, and fail instead of waiting.
+            // Otherwise each later task would try to start a thread, and would fail instead of waiting.
             pool.setCorePoolSize(Math.max(threadsMin, pool.getPoolSize()));
             pool.setMaximumPoolSize(pool.getCorePoolSize());
         }

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /** Prevents references from the JDK that would retain the class loader of an undeployed application. Thread-safe. */
 final class ClassLoaderLeaks {
 
-    /** The shaded client has a relocated name here, so it does not affect the application's Netty. */
+    /** In the shaded client the build relocates this property name, so it does not affect the application's Netty. */
     private static final String NETTY_JFR = "io.netty.jfr.enabled";
 
     private static final boolean UNLOADABLE =
@@ -17,7 +17,7 @@ final class ClassLoaderLeaks {
 
     private ClassLoaderLeaks() {}
 
-    /** Netty 4.2 adds a listener to Flight Recorder, and offers no way to remove it. An explicit setting of the property stays in force. */
+    /** Netty 4.2 adds a listener to Flight Recorder, and offers no way to remove it. An explicit setting of the property is respected. */
     static void loadNettyWithoutFlightRecorder() {
         // All applications of a container share the interned string, as they share the property.
         synchronized (NETTY_JFR) {
@@ -33,7 +33,10 @@ final class ClassLoaderLeaks {
         }
     }
 
-    /** Java 17 keeps the last record class whose generated methods it has linked, in {@code MethodHandle.asTypeCache}. This links them for a JDK class. */
+    /**
+     * Java 17 retains the last record class whose generated methods it has linked, in {@code MethodHandle.asTypeCache}. This method evicts
+     * that class by linking the same methods for a JDK class.
+     */
     static void evictRecordClasses() {
         if (!UNLOADABLE || Runtime.version().feature() > 17) {
             return;

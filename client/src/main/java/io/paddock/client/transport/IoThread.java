@@ -13,9 +13,9 @@ interface IoThread {
 
     boolean isEnding();
 
-    /** Not connected yet. */
+    /** Creates a pipe that is not connected yet. */
     Pipe pipe(FrameChannel frames, String host, ChannelSetup setup);
 
-    /** Behind the tasks that are due; does not wait for them. */
+    /** Stops the thread after the tasks that are already due. Does not wait for those tasks. */
     void end();
 }

@@ -13,15 +13,15 @@ final class LightThread implements IoThread {
     private final ScheduledThreadPoolExecutor executor;
     private final DaemonThreads threads;
 
-    /** Written by whoever brings a task while there is none, read by any thread. */
+    /** The executor's current thread. Written by the thread whose task makes the executor start a new thread, read by any thread. */
     private volatile Thread thread;
 
     LightThread(DaemonThreads threads) {
         this.threads = threads;
         executor = new RunOrRejectExecutor(work -> {
-            Thread made = threads.named(NAME).newThread(work);
-            thread = made;
-            return made;
+            Thread created = threads.named(NAME).newThread(work);
+            thread = created;
+            return created;
         });
         executor.setKeepAliveTime(ClientLoop.IDLE_S, TimeUnit.SECONDS);
         executor.allowCoreThreadTimeOut(true);
@@ -55,9 +55,9 @@ final class LightThread implements IoThread {
     @Override
     public void end() {
         try {
-            executor.execute(executor::shutdown); // As a task: those before it may have more for this thread.
+            executor.execute(executor::shutdown); // Queued, so that earlier tasks can still submit more tasks.
         } catch (RejectedExecutionException e) {
-            // It has ended before.
+            // The executor has already been shut down.
         }
     }
 

@@ -13,10 +13,10 @@ import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
 /** Wraps a Netty channel, and is the last handler in its pipeline. Owned by the I/O thread. */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails comes through the pipeline.
+@SuppressWarnings("FutureReturnValueIgnored") // Failures are reported through the pipeline.
 final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
 
-    /** What Netty puts before the error of a native call. */
+    /** The prefix that Netty adds to the error message of a native call. */
     private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
     private static final WriteBufferWaterMark WRITE_MARKS =
@@ -40,18 +40,18 @@ final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
         var connecting = thread.bootstrap()
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_MARKS)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0) // The session has its own.
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0) // The session enforces its own timeout.
                 .handler(new ChannelInitializer<>() {
                     @Override
-                    protected void initChannel(Channel made) {
+                    protected void initChannel(Channel newChannel) {
                         try {
-                            setup.install(made.pipeline(), host, address.getPort());
+                            setup.install(newChannel.pipeline(), host, address.getPort());
                         } catch (LinkageError e) {
-                            channel = made;
+                            channel = newChannel;
                             fail(e);
                             return;
                         }
-                        made.pipeline().addLast(NettyPipe.this);
+                        newChannel.pipeline().addLast(NettyPipe.this);
                     }
                 })
                 .connect(address);
@@ -123,7 +123,7 @@ final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
         fail(cause);
     }
 
-    /** In the words of the system, without those of the call that met it. */
+    /** Closes the connection with the operating system's error message, without Netty's prefix that names the failed call. */
     private void fail(Throwable cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof LinkageError error) {

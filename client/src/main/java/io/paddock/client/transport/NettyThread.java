@@ -32,9 +32,9 @@ final class NettyThread implements IoThread {
             NettyVersions versions = new NettyVersions(NettyThread.class.getClassLoader());
             boolean mixed = versions.has("4.1") && versions.has("4.2");
             if (mixed) {
-                Unpooled.buffer(1).release(); // A buffer module that does not fit fails here, not at each request.
+                Unpooled.buffer(1).release(); // Makes an incompatible buffer module fail now, not on each request.
             }
-            // In a mixture, the core modules usually match, and only epoll does not.
+            // If the versions are mixed, the core modules usually match, and only epoll does not.
             boolean epoll = !mixed && hasEpoll();
             channelType = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
             loop = newLoop(epoll, work -> threads.add(netty.newThread(work)));
@@ -65,9 +65,9 @@ final class NettyThread implements IoThread {
             return new SingleThreadIoEventLoop(
                     null, factory, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         } catch (LinkageError netty41) {
-            // Through the interface, because the classes' next() has another return type in 4.1.
-            // For a conditional expression, javac 25 records the common superclass in 4.2. The verifier would then
-            // load that class and both groups, which may be absent.
+            // Calls next() through the interface, because the classes declare a different return type in 4.1. Uses
+            // if/else, because for a conditional expression javac 25 records the common superclass in 4.2. The verifier
+            // would then load that class and both groups, which may be absent.
             EventLoopGroup group;
             if (epoll) {
                 group = new io.netty.channel.epoll.EpollEventLoopGroup(1, factory);
@@ -80,7 +80,8 @@ final class NettyThread implements IoThread {
 
     Bootstrap bootstrap() {
         Bootstrap bootstrap = new Bootstrap().group(loop).channel(channelType);
-        // Addresses are resolved already, and a resolver also starts the global executor. Early 4.1 lacks the method.
+        // Addresses are already resolved, and a resolver would also start the global executor. Early 4.1 releases lack
+        // disableResolver().
         return loop.parent() == null ? bootstrap.disableResolver() : bootstrap;
     }
 
@@ -105,7 +106,7 @@ final class NettyThread implements IoThread {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the end.
+    @SuppressWarnings("FutureReturnValueIgnored") // The caller does not wait for the shutdown.
     public void end() {
         loop.shutdownGracefully(0, 2, TimeUnit.SECONDS);
     }

@@ -6,10 +6,10 @@ import java.net.InetSocketAddress;
 /** The byte stream of one connection. It reports I/O events to its {@link FrameChannel}. Owned by the I/O thread. */
 interface Pipe {
 
-    /** Begins to connect. */
+    /** Starts to connect. */
     void connect(InetSocketAddress address);
 
-    /** Empties the output before it tells anybody anything: who sends more from within must not send this twice. */
+    /** Sends the output. Clears it before invoking any callback, so that a callback that sends more does not send these bytes twice. */
     void send(WireOutput output);
 
     boolean isWritable();

@@ -31,7 +31,7 @@ final class SocketPipe implements Pipe {
     private final ExecutorService writer;
     private final DaemonThreads threads;
 
-    /** Lets the reader fill its one buffer again. */
+    /** Released when the reader thread may reuse its single buffer. */
     private final Semaphore nextRead = new Semaphore(0);
 
     private long unsentBytes;
@@ -53,17 +53,17 @@ final class SocketPipe implements Pipe {
         try {
             socket.setTcpNoDelay(true);
             socket.connect(address);
-            tell(frames::onActive);
+            runOnIoThread(frames::onActive);
             InputStream in = socket.getInputStream();
             byte[] bytes = new byte[READ_BYTES];
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 ByteBuffer arrived = ByteBuffer.wrap(bytes, 0, count);
-                tell(() -> onRead(arrived));
+                runOnIoThread(() -> onRead(arrived));
                 nextRead.acquireUninterruptibly();
             }
-            tell(frames::onEnd);
+            runOnIoThread(frames::onEnd);
         } catch (IOException e) {
-            tell(() -> fail(e));
+            runOnIoThread(() -> fail(e));
         }
     }
 
@@ -87,9 +87,9 @@ final class SocketPipe implements Pipe {
     private void write(byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
-            tell(() -> onWritten(bytes.length));
+            runOnIoThread(() -> onWritten(bytes.length));
         } catch (IOException e) {
-            tell(() -> fail(e));
+            runOnIoThread(() -> fail(e));
         }
     }
 
@@ -111,13 +111,13 @@ final class SocketPipe implements Pipe {
         return (InetSocketAddress) socket.getRemoteSocketAddress();
     }
 
-    private void tell(Runnable news) {
+    private void runOnIoThread(Runnable task) {
         try {
             owner.execute(() -> {
                 try {
-                    news.run();
+                    task.run();
                 } catch (RuntimeException | Error e) {
-                    fail(e); // The executor would keep it to itself, and the connection would stand still.
+                    fail(e); // Otherwise the executor would swallow it and the connection would hang.
                 }
             });
         } catch (RejectedExecutionException ended) {
@@ -129,13 +129,13 @@ final class SocketPipe implements Pipe {
         frames.close(cause.getMessage() == null ? cause.toString() : cause.getMessage());
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     @Override
     public void close() {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is of no use any more, either way.
+            // The socket is unusable either way.
         }
         writer.shutdown();
         nextRead.release();

@@ -16,7 +16,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        // Not yet.
+        // Not forwarded until the handshake has succeeded.
     }
 
     @Override

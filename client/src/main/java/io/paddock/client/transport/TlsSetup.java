@@ -22,16 +22,19 @@ public final class TlsSetup implements ChannelSetup {
 
     private TlsContext context;
     private List<FileState> files;
-    private final Executor calculator;
+    private final Executor handshakeExecutor;
 
     public TlsSetup(TlsContext context) {
         this.context = context;
         files = FileState.of(context.settings().files());
-        calculator = context.settings().asksOthers() ? waitingThread() : ImmediateExecutor.INSTANCE;
+        handshakeExecutor = context.settings().asksOthers() ? newBlockingExecutor() : ImmediateExecutor.INSTANCE;
     }
 
-    /** Somebody is asked over the network about a certificate: the I/O thread must not wait for that. */
-    private static Executor waitingThread() {
+    /**
+     * Creates the executor for certificate checks that use the network (revocation checks, reverse DNS). The I/O thread must not wait for
+     * them.
+     */
+    private static Executor newBlockingExecutor() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1,
                 1,
@@ -46,10 +49,10 @@ public final class TlsSetup implements ChannelSetup {
     @Override
     public void install(ChannelPipeline pipeline, String host, int port) {
         refresh();
-        pipeline.addLast(new SslHandler(context.clientEngine(host, port), calculator), new TlsHandshake());
+        pipeline.addLast(new SslHandler(context.clientEngine(host, port), handshakeExecutor), new TlsHandshake());
     }
 
-    /** Takes up files that were replaced, if they can be read. */
+    /** Reloads the stores if their files have changed and can be read. */
     private void refresh() {
         List<FileState> now = FileState.of(context.settings().files());
         if (!now.equals(files)) {
