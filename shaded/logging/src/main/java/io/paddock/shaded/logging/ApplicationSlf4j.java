@@ -11,7 +11,7 @@ import org.slf4j.event.Level;
 /** Calls the application's SLF4J, of any version. It uses reflection, because the build relocates every direct reference. Thread-safe. */
 final class ApplicationSlf4j implements ILoggerFactory {
 
-    /** The build would also relocate a string constant. */
+    /** Assembled at run time, because the build would also relocate a string constant. */
     private static final String PACKAGE = String.join(".", "org", "slf4j");
 
     private final Method getLogger;

@@ -57,7 +57,7 @@ final class ForwardingLogger extends LegacyAbstractLogger {
     @Override
     protected void handleNormalizedLoggingCall(
             Level level, Marker marker, String pattern, Object[] arguments, Throwable cause) {
-        // The superclass leaves an exception among the arguments if it is the only one.
+        // The superclass does not extract an exception that is the only argument.
         FormattingTuple formatted = cause == null
                 ? MessageFormatter.arrayFormat(pattern, arguments)
                 : MessageFormatter.arrayFormat(pattern, arguments, cause);
