@@ -139,7 +139,8 @@ public final class SaslLogin {
      */
     private String localPrincipal(JaasLogin current, String loopbackPrincipal) throws SaslException {
         try {
-            SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, loopbackPrincipal).first();
+            SaslInitiator.begin(current, PROTOCOL, DIGEST_REALM, loopbackPrincipal)
+                    .first();
             return loopbackPrincipal;
         } catch (SaslException failure) {
             if (SaslFailure.isUnknownServer(failure)) {

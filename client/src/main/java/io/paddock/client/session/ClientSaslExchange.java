@@ -72,9 +72,10 @@ final class ClientSaslExchange {
             String passwordProblem = challenged
                     ? "the user is unknown or the password is wrong"
                     : "the server does not accept passwords, perhaps only Kerberos";
-            connection.refused("the server rejected the SASL login by " + initiator.mechanism() + " with " + login + ": "
-                    + (byPassword ? passwordProblem : "the Kerberos ticket was not accepted")
-                    + ". See the server's log");
+            connection.refused(
+                    "the server rejected the SASL login by " + initiator.mechanism() + " with " + login + ": "
+                            + (byPassword ? passwordProblem : "the Kerberos ticket was not accepted")
+                            + ". See the server's log");
         } else if (code != 0) {
             connection.refused("the server rejected the SASL login with error " + code);
         } else if (initiator.isComplete()) {
