@@ -13,7 +13,7 @@ interface AddressedClientLink extends ClientLink {
         return peer().getAddress().isLoopbackAddress();
     }
 
-    /** The IP address as text, without the interface name of a link-local address. */
+    /** Returns the IP address as text, without the interface name of a link-local address. */
     static String ipOf(InetSocketAddress peer) {
         String text = peer.getAddress().getHostAddress();
         int zone = text.indexOf('%');

@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates a connection that began with {@link AdminRequest#PREFIX}, and passes on its one command if the client is a super user. It uses neither a
- * session nor the tree, so it also works on a server that is drained or has no quorum. Owned by the event loop.
+ * Authenticates a connection that began with {@link AdminRequest#PREFIX}, and forwards its single command if the client is a super
+ * user. It uses neither a session nor the tree, so it also works on a server that is drained or has no quorum. Owned by the event
+ * loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
 final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
@@ -40,37 +41,37 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(AdminRequestHandler.class);
     private static final LogLimiter REFUSALS = new LogLimiter();
 
-    /** Kerberos takes three frames, other credentials one, and the command one. */
+    /** Kerberos needs 3 frames, other credentials need 1, and the command needs 1 more. */
     private static final int FRAMES_MAX = 8;
 
     private final SocketLink link;
     private final LoopServices loop;
-    private final ClientAuthenticator desk;
+    private final ClientAuthenticator authenticator;
     private final WordPort.AdminService service;
-    private final int loginMsMax;
+    private final int authenticationMsMax;
 
     private ChannelHandlerContext context;
-    private ClientSaslSession login;
+    private ClientSaslSession saslSession;
     private List<AuthId> identities;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
     private int frames;
     private boolean responding;
 
-    AdminRequestHandler(SocketLink link, ClientAuthenticator desk, int loginMsMax) {
+    AdminRequestHandler(SocketLink link, ClientAuthenticator authenticator, int authenticationMsMax) {
         this.link = link;
         this.loop = link.loop();
-        this.desk = desk;
+        this.authenticator = authenticator;
         this.service = loop.words().adminService();
-        this.loginMsMax = loginMsMax;
+        this.authenticationMsMax = authenticationMsMax;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
-        login = desk.begin();
+        saslSession = authenticator.begin();
         identities = link.initialIdentities();
         link.onCommand();
-        link.setTimer(loginMsMax, () -> context.close());
+        link.setTimer(authenticationMsMax, () -> context.close());
     }
 
     @Override
@@ -99,7 +100,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         if (type == AdminRequest.OPCODE) {
             onCommand(AdminRequest.read(frame));
         } else if (type == OpCode.SASL.code()) {
-            respond(desk.sessionlessStep(login, Sasl.read(frame).token(), identities, link.toString()));
+            respond(authenticator.sessionlessStep(saslSession, Sasl.read(frame).token(), identities, link.toString()));
         } else if (type == OpCode.AUTH.code()) {
             frames = Math.max(frames, FRAMES_MAX - 1); // Only the command may follow.
             respond(authenticate(Auth.read(frame)));
@@ -109,8 +110,9 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     }
 
     private CompletableFuture<SaslStepResult> authenticate(Auth auth) {
-        if (desk.providers().has(auth.scheme())) {
-            return desk.providers()
+        if (authenticator.providers().has(auth.scheme())) {
+            return authenticator
+                    .providers()
                     .authenticate(
                             auth.scheme(),
                             auth.auth(),
@@ -158,7 +160,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The reason must need no escapes in JSON. */
+    /** Sends an error and closes the connection. The reason must not contain characters that JSON escapes. */
     private void refuse(int status, String reason) {
         REFUSALS.warn(LOG, "Refused an admin request from " + link + ". " + reason);
         send(status, ("{\"error\":\"" + reason + "\"}").getBytes(StandardCharsets.UTF_8))

@@ -24,16 +24,19 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
     private static final LogLimiter LIMIT_WARNINGS = new LogLimiter();
 
-    /** By reason, so that a client that keeps reconnecting does not hide other failures. */
+    /** Limited separately for each reason, so that a client that keeps reconnecting does not hide other failures. */
     private static final LogLimiter TLS_WARNINGS = new LogLimiter(32);
 
-    /** A connection above a limit is tried in this many iterations of the loop, because others that were accepted with it may be closed already. */
+    /**
+     * A connection that exceeds a limit is retried for this many event-loop iterations, because connections that were accepted at the
+     * same time may already be closed.
+     */
     private static final int ATTEMPTS = 4;
 
     private final LoopServices loop;
     private final ConnectionLimits limits;
     private final ClientPortOptions options;
-    private final ClientAuthenticator desk;
+    private final ClientAuthenticator authenticator;
     private final ClientTls tls;
 
     /** Null until the connection is admitted. */
@@ -44,12 +47,12 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
             LoopServices loop,
             ConnectionLimits limits,
             ClientPortOptions options,
-            ClientAuthenticator desk,
+            ClientAuthenticator authenticator,
             ClientTls tls) {
         this.loop = loop;
         this.limits = limits;
         this.options = options;
-        this.desk = desk;
+        this.authenticator = authenticator;
         this.tls = tls;
     }
 
@@ -106,12 +109,13 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void install(ChannelHandlerContext context, InetSocketAddress remote) {
-        link = new SocketLink(loop, context, remote, limits, desk, tls);
+        link = new SocketLink(loop, context, remote, limits, authenticator, tls);
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addBefore(
                 context.name(),
                 null,
-                new FourLetterHandler(loop, link, () -> new AdminRequestHandler(link, desk, options.sessionlessMs())));
+                new FourLetterHandler(
+                        loop, link, () -> new AdminRequestHandler(link, authenticator, options.sessionlessMs())));
         if (DescriptorBudget.PROCESS.isExceeded(Use.SESSION)) {
             pipeline.addBefore(context.name(), null, new SessionRefusal());
         }
@@ -145,13 +149,13 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /** Only a connection that is not admitted gets here. */
+    /** Discards the input. Only input of a connection that was not admitted reaches this handler. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ReferenceCountUtil.release(message);
     }
 
-    /** A client that closes its half of the connection has left. */
+    /** Treats a half-close by the client as a disconnect. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
@@ -178,7 +182,10 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Gets the first bytes that are no operator's command, on a connection that was accepted while file descriptors were short. */
+    /**
+     * Refuses a session if file descriptors are still scarce. Installed on connections that were accepted during a shortage.
+     * Operators' commands are handled earlier in the pipeline, so they still work.
+     */
     private final class SessionRefusal extends ChannelInboundHandlerAdapter {
 
         @Override

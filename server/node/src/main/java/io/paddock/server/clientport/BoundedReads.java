@@ -15,14 +15,14 @@ final class BoundedReads extends RecvByteBufAllocator.DelegatingHandle implement
 
     private final IntSupplier bytesMax;
 
-    private BoundedReads(RecvByteBufAllocator usual, IntSupplier bytesMax) {
-        super(usual.newHandle());
+    private BoundedReads(RecvByteBufAllocator delegate, IntSupplier bytesMax) {
+        super(delegate.newHandle());
         this.bytesMax = bytesMax;
     }
 
-    /** To be given to a channel before its first read. */
-    static RecvByteBufAllocator of(RecvByteBufAllocator usual, IntSupplier bytesMax) {
-        return () -> new BoundedReads(usual, bytesMax);
+    /** Returns an allocator that applies the cap. Set it on the channel before the first read. */
+    static RecvByteBufAllocator of(RecvByteBufAllocator delegate, IntSupplier bytesMax) {
+        return () -> new BoundedReads(delegate, bytesMax);
     }
 
     @Override

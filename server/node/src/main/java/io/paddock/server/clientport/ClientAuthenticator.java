@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates clients with SASL or a custom provider. Steps that can be slow run on separate threads, so that no
- * event loop blocks. Each connection has at most one step in flight, which bounds the queue of those threads. Any
- * thread.
+ * Authenticates clients with SASL or a custom provider. Steps that can be slow run on separate threads, so that no event loop blocks.
+ * Each connection has at most one step in flight, which bounds the queue of those threads. Thread-safe.
  */
 final class ClientAuthenticator {
 
@@ -34,20 +33,20 @@ final class ClientAuthenticator {
     private static final int THREADS = 4;
     private static final int IDLE_S = 10;
 
-    /** Limits the tokens that wait for a thread, because they outlive their connections. */
+    /** Limits the queued steps of admin requests, because a queued step outlives its connection. */
     private final Semaphore sessionlessSteps = new Semaphore(64);
 
-    private final ClientSaslService logins;
+    private final ClientSaslService sasl;
     private final CustomProviders providers;
     private final LogLimiter failures = new LogLimiter();
     private final LogLimiter mechanisms = new LogLimiter();
-    /** Null if no step takes long. */
+    /** Null if no SASL step can be slow. */
     private final ThreadPoolExecutor threads;
 
-    ClientAuthenticator(ClientSaslService logins, CustomProviders providers) {
+    ClientAuthenticator(ClientSaslService sasl, CustomProviders providers) {
         this.providers = providers;
-        this.logins = logins;
-        if (logins.areSlow()) {
+        this.sasl = sasl;
+        if (sasl.areSlow()) {
             threads = new ThreadPoolExecutor(
                     THREADS,
                     THREADS,
@@ -61,38 +60,43 @@ final class ClientAuthenticator {
         }
     }
 
-    /** The login of one connection, of which it is given all steps. */
+    /** Starts the SASL session of one connection. Pass it to every step of that connection. */
     ClientSaslSession begin() {
-        return logins.begin();
+        return sasl.begin();
     }
 
     /**
-     * Takes a step.
+     * Runs one SASL step. Returns the result, or null if the step runs on another thread.
      *
-     * @param client for the log
-     * @param later told if this answers null, by another thread
+     * @param client the client's name for the log
+     * @param onResult receives the result on that other thread, if this method returns null
      */
     SaslStepResult step(
-            ClientSaslSession login, byte[] token, List<AuthId> who, String client, Consumer<SaslStepResult> later) {
+            ClientSaslSession session,
+            byte[] token,
+            List<AuthId> identities,
+            String client,
+            Consumer<SaslStepResult> onResult) {
         if (threads == null) {
-            return step(login, token, who, client);
+            return step(session, token, identities, client);
         }
         try {
-            threads.execute(() -> later.accept(step(login, token, who, client)));
+            threads.execute(() -> onResult.accept(step(session, token, identities, client)));
         } catch (RejectedExecutionException ended) {
             LOG.debug("Authentication of {} was aborted, because this server is stopping", client);
         }
         return null;
     }
 
-    /** Takes a step for an admin request. The result fails if too many such steps are waiting. */
+    /** Runs one SASL step for an admin request. The future fails if too many such steps are queued. */
     CompletableFuture<SaslStepResult> sessionlessStep(
-            ClientSaslSession login, byte[] token, List<AuthId> who, String client) {
+            ClientSaslSession session, byte[] token, List<AuthId> identities, String client) {
         if (!sessionlessSteps.tryAcquire()) {
             return CompletableFuture.failedFuture(new RejectedExecutionException());
         }
         return CompletableFuture.completedFuture(token)
-                .thenApplyAsync(next -> step(login, next, who, client), threads == null ? Runnable::run : threads)
+                .thenApplyAsync(
+                        next -> step(session, next, identities, client), threads == null ? Runnable::run : threads)
                 .whenComplete((step, failure) -> sessionlessSteps.release());
     }
 
@@ -100,16 +104,16 @@ final class ClientAuthenticator {
         return providers;
     }
 
-    private SaslStepResult step(ClientSaslSession login, byte[] token, List<AuthId> who, String client) {
-        ClientSaslSession.Step step = login.answer(token, who);
+    private SaslStepResult step(ClientSaslSession session, byte[] token, List<AuthId> identities, String client) {
+        ClientSaslSession.Step step = session.answer(token, identities);
         if (step.problem() != null) {
             failures.warn(
                     LOG,
                     "Client " + client + " failed to SASL authenticate: " + step.problem()
-                            + (logins.keepsFailed()
+                            + (sasl.keepsFailed()
                                     ? ". Maintaining client connection despite SASL authentication failure."
                                     : ". Closing client connection due to SASL authentication failure."));
-        } else if (logins.isOfAnotherMechanism(token)) {
+        } else if (sasl.isOfAnotherMechanism(token)) {
             mechanisms.warn(
                     LOG,
                     "Client " + client
@@ -119,25 +123,26 @@ final class ClientAuthenticator {
     }
 
     /**
-     * Returns false if no custom provider has this scheme. Otherwise {@code later} gets the verdict in a later task of the loop.
+     * Authenticates with a custom provider. Returns false if no custom provider has this scheme. Otherwise {@code onResult} receives the
+     * verdict in a later task of the event loop.
      *
-     * @param certificates supplies the client's verified chain
+     * @param certificates supplies the client's verified certificate chain
      */
     boolean tryAskProvider(
             String scheme,
             byte[] credentials,
             InetSocketAddress client,
             Supplier<List<X509Certificate>> certificates,
-            List<AuthId> who,
+            List<AuthId> identities,
             LoopServices loop,
-            Consumer<Authenticator.Verdict> later) {
+            Consumer<Authenticator.Verdict> onResult) {
         if (!providers.has(scheme)) {
             return false;
         }
         var unused = providers
-                .authenticate(scheme, credentials, client.getAddress(), certificates.get(), who)
+                .authenticate(scheme, credentials, client.getAddress(), certificates.get(), identities)
                 .thenAccept(decision -> loop.execute(() -> loop.guarded(serving -> {
-                    later.accept(new Authenticator.Verdict(
+                    onResult.accept(new Authenticator.Verdict(
                             decision.outcome() == Decision.Outcome.ACCEPTED,
                             decision.outcome() == Decision.Outcome.CLOSED,
                             decision.identities()));

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  */
 public record ClientTls(LiveTls tls, boolean plainToo, CertificateAuthenticator login, boolean dropsEarly) {
 
-    /** Puts what decrypts in front of the handlers that are there. */
+    /** Adds the TLS handlers at the front of the pipeline. */
     void install(ChannelPipeline pipeline, InetSocketAddress client, Consumer<String> onFailure) {
         pipeline.addFirst(new TlsGuard("client", onFailure));
         pipeline.addFirst(plainToo ? new TlsDetector(() -> tls.serverHandler(client)) : tls.serverHandler(client));
@@ -36,19 +36,22 @@ public record ClientTls(LiveTls tls, boolean plainToo, CertificateAuthenticator 
         }
     }
 
-    /** Whether the client waits for this server to calculate its handshake, or did within this time: many may have come at once. */
+    /**
+     * Returns true if a handshake step of this connection is queued or running, or ended less than {@code answerMs} ago. In a burst of
+     * connections, the server itself can delay a handshake.
+     */
     boolean isAwaited(ChannelHandlerContext context, long answerMs) {
         AcceptingHandler handler = context.pipeline().get(AcceptingHandler.class);
         return handler != null && handler.isAwaited(answerMs);
     }
 
-    /** Adds who the client is by its certificate, if it has shown one. Behind the handshake. */
-    List<AuthId> identities(ChannelHandlerContext context, List<AuthId> who) {
+    /** Returns the identities, plus the identity of the client's certificate if it presented one. Call after the handshake. */
+    List<AuthId> identities(ChannelHandlerContext context, List<AuthId> identities) {
         List<X509Certificate> chain = certificates(context);
-        return chain.isEmpty() ? who : login.with(who, chain.get(0));
+        return chain.isEmpty() ? identities : login.with(identities, chain.get(0));
     }
 
-    /** The client's verified chain, with its own certificate first. Empty without TLS or without a certificate. */
+    /** Returns the client's verified chain, with its own certificate first. Empty without TLS or without a certificate. */
     static List<X509Certificate> certificates(ChannelHandlerContext context) {
         SslHandler handler = context.pipeline().get(SslHandler.class);
         if (handler == null) {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class DeadConnections {
 
-    /** After a search without result. A client that leaks connections may be refused thousands of times per second. */
+    /** The pause after a search that found nothing. A client that leaks connections may be refused thousands of times per second. */
     private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final class Address {
@@ -47,7 +47,7 @@ final class DeadConnections {
      * Closes at most one connection.
      *
      * @param unusedMsMax how long a live client may take to send its first request
-     * @param result is told on any event loop whether a connection was closed and no longer counts
+     * @param result called on any event loop; true if a connection was closed and no longer counts toward the limits
      */
     void closeOne(InetAddress address, long unusedMsMax, Consumer<Boolean> result) {
         Map<LoopServices, List<SocketLink>> byLoop = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ final class DeadConnections {
                 for (SocketLink link : silent) {
                     if (link.isDead(unusedMsMax)) {
                         link.closeAsDead();
-                        loop.execute(() -> result.accept(true)); // After the task that reports the closed socket.
+                        loop.execute(() -> result.accept(true)); // Runs after the task that reports the close.
                         return;
                     }
                 }

@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers a four-letter command at the start of a connection, and then closes the connection. If the first bytes are no command, it passes them on and
- * removes itself. Owned by the event loop.
+ * Responds to a four-letter command at the start of a connection, and then closes the connection. If the first bytes are not a
+ * command, it passes them on and removes itself. Owned by the event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Listeners do all that follows a write, and nothing waits for a close.
+@SuppressWarnings("FutureReturnValueIgnored") // Listeners handle each write, and nothing waits for a close.
 final class FourLetterHandler extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(FourLetterHandler.class);
@@ -91,12 +91,15 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
         sendNextPiece(context, pieces, true);
     }
 
-    /** The following piece is made only after the socket has accepted this one, and the loop has polled its other sockets. */
+    /**
+     * Sends one piece of the response. The next piece is built only after the socket has accepted this piece and the event loop has
+     * polled its other sockets.
+     */
     private void sendNextPiece(ChannelHandlerContext context, Iterator<String> pieces, boolean first) {
         if (!context.channel().isActive()) {
             return;
         }
-        link.setTimer(SocketLink.LINGER_MS, () -> context.close()); // First, in case making the piece fails.
+        link.setTimer(SocketLink.LINGER_MS, () -> context.close()); // Set first, in case building the piece fails.
         ByteBuf piece = Unpooled.wrappedBuffer(pieces.next().getBytes(StandardCharsets.UTF_8));
         if (first && piece.isReadable()) {
             loop.meter().sent();

@@ -16,20 +16,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Cuts a client's byte stream into frames, and delivers as many as the connection's {@link Credit} allows. It allocates nothing for an announced
- * length: a frame is collected as its bytes arrive. Owned by the event loop.
+ * Splits a client's byte stream into frames, and delivers as many as the connection's {@link Credit} allows. It allocates nothing for
+ * an announced length: a frame is collected as its bytes arrive. Owned by the event loop.
  */
 final class FrameHandler extends ChannelInboundHandlerAdapter {
 
-    /** A TLS handshake begins with its record type and the major version 3. No frame is that long. */
+    /** A TLS handshake begins with its record type and the major version 3. As a frame length, these bytes would be far too large. */
     private static final int TLS_PREFIX = (TlsDetector.HANDSHAKE << Byte.SIZE) | 3;
 
-    /** A longer frame needs memory that all connections share. It asks when the first part is here, so a bare length reserves nothing. */
+    /**
+     * A longer frame needs memory that all connections share. The memory is reserved only after {@link #FIRST_PART_BYTES} have
+     * arrived, so a length field alone reserves nothing.
+     */
     private static final int LONG_FRAME_BYTES = 64 << 10;
 
     private static final int FIRST_PART_BYTES = 2 << 10;
 
-    /** Netty reads all of a socket that the client has closed. A connection that waits for memory is closed when this much more has arrived. */
+    /**
+     * Netty reads a socket to its end once the client has closed it, even if reading is paused. A connection that waits for memory is
+     * closed when this many further bytes have arrived.
+     */
     private static final int UNWANTED_BYTES_MAX = 128 << 10;
 
     private final LoopServices loop;
@@ -44,10 +50,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     private RequestPacer pacer;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
 
-    /** The body of the next frame, which has been cut down to its header. */
+    /** The number of body bytes to discard after the next frame, if that frame was truncated to its header. */
     private int cutBytes;
 
-    /** What is still to be discarded of the body of the previous frame. */
+    /** The number of body bytes of the previous frame that are still to be discarded. */
     private int bytesToSkip;
 
     FrameHandler(LoopServices loop, SocketLink link, ClientPortOptions options, boolean plaintextPort) {
@@ -125,7 +131,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
                 break;
             }
         }
-        keepRest();
+        retainUndeliveredBytes();
     }
 
     /** Rejects the connection if the next frame has an invalid length. */
@@ -158,8 +164,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Refuses a legal request that the memory cannot hold. Without its body the request is malformed, so it fails with MarshallingError in its place
-     * among the others. Returns false until the header has arrived.
+     * Refuses a legal request that does not fit into memory, by truncating it to its header. The request is then malformed, so it
+     * fails with MarshallingError in order with the client's other requests. Returns false until the header has arrived.
      */
     private boolean tryCutToHeader(int length) {
         if (buffered.readableBytes() < Integer.BYTES + RequestHeader.BYTES) {
@@ -167,7 +173,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         }
         OpCode type = OpCode.of(buffered.getInt(buffered.readerIndex() + 2 * Integer.BYTES));
         if (link.isUnused() || type == OpCode.SET_WATCHES || type == OpCode.SET_WATCHES2) {
-            // A connect request has no error, and clients ignore the error of a setWatches.
+            // A connect response has no error code, and clients ignore the error of a setWatches.
             countTooLong();
             link.reject("a request of " + length + " bytes is longer than this server can hold ("
                     + heldFrameBytesMax.getAsInt() + " bytes); give the server a larger heap");
@@ -179,7 +185,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /** On an unused connection, the length is more likely the beginning of another protocol. */
+    /** An unused connection is not counted, because its first bytes more likely belong to another protocol. */
     private void countTooLong() {
         if (!link.isUnused()) {
             loop.meter().requestTooLong();
@@ -194,7 +200,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** ClickHouse packs all reads of a query into one frame. Returns true as well while the type of the frame has not arrived. */
+    /**
+     * Returns true if the frame is a multiRead within its own limit, or if its type has not arrived yet. ClickHouse sends all reads of
+     * a query in one frame.
+     */
     private boolean mayBeLongMultiRead(int length) {
         int typeAt = buffered.readerIndex() + 2 * Integer.BYTES;
         return length <= multiReadBytesMax()
@@ -217,7 +226,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The first bytes of the next frame must not keep the buffer of a long frame, because no reservation covers that buffer any more. */
+    /**
+     * Returns true if a few waiting bytes occupy the large buffer of an earlier frame. No memory reservation covers that buffer any
+     * more.
+     */
     private boolean isOversizedWhileWaiting() {
         return buffered.capacity() > 2 * LONG_FRAME_BYTES
                 && buffered.readableBytes() <= buffered.capacity() / 4
@@ -225,7 +237,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
                 && !link.credit().wantsBytes(buffered.readableBytes());
     }
 
-    private void keepRest() {
+    private void retainUndeliveredBytes() {
         if (!buffered.isReadable()) {
             releaseBuffer();
             return;
@@ -250,7 +262,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         buffered = Unpooled.EMPTY_BUFFER;
     }
 
-    /** Switches reading on or off, as the connection's credit says. */
+    /** Enables or disables reading, according to the connection's credit. */
     void updateReading() {
         if (link.credit() != null) {
             context.channel()
@@ -260,8 +272,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A scheduled task runs after the next poll of the sockets. An executed task would run before it. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The loop handles a failure.
+    /**
+     * Resumes reading after the next poll of the sockets. The task is scheduled, because a task passed to {@code execute} would run
+     * before that poll.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // LoopServices.run handles failures.
     void readLater() {
         context.executor().schedule(() -> loop.run(this::resumeReading), 0, TimeUnit.NANOSECONDS);
     }

@@ -25,12 +25,12 @@ public final class InProcessClient implements AddressedClientLink {
     private static final int OUTPUT_BYTES_KEPT = 1 << 16;
 
     private final LoopServices loop;
-    private final ClientAuthenticator desk;
+    private final ClientAuthenticator authenticator;
     private final InetSocketAddress peer;
     private final int frameBytesMax;
     private final Consumer<byte[]> onFrame;
     private final Consumer<String> onEnd;
-    /** Came while no frames were wanted. */
+    /** The frames that arrived while the shard was not accepting frames. */
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
 
     private final WireOutput output = new WireOutput();
@@ -41,13 +41,13 @@ public final class InProcessClient implements AddressedClientLink {
 
     InProcessClient(
             LoopServices loop,
-            ClientAuthenticator desk,
+            ClientAuthenticator authenticator,
             InetSocketAddress peer,
             int frameBytesMax,
             Consumer<byte[]> onFrame,
             Consumer<String> onEnd) {
         this.loop = loop;
-        this.desk = desk;
+        this.authenticator = authenticator;
         this.peer = peer;
         this.frameBytesMax = frameBytesMax;
         this.onFrame = onFrame;
@@ -72,21 +72,21 @@ public final class InProcessClient implements AddressedClientLink {
                 this, Stream.concat(Stream.of(address), verified.stream()).toList());
     }
 
-    /** The client sends a frame, given without its length. Any thread. */
+    /** Sends a frame from the client to the server. The frame has no length prefix. Any thread may call this. */
     public void send(byte[] frame) {
         loop.execute(() -> {
             waiting.add(frame);
-            takeWaiting();
+            deliverWaiting();
         });
     }
 
-    private void takeWaiting() {
+    private void deliverWaiting() {
         while (wanted && !ended && !waiting.isEmpty()) {
-            take(waiting.remove());
+            deliver(waiting.remove());
         }
     }
 
-    private void take(byte[] frame) {
+    private void deliver(byte[] frame) {
         loop.meter().bytesReceived(Integer.BYTES + frame.length);
         String problem = frame.length > frameBytesMax
                 ? "A request of " + frame.length + " bytes is longer than jute.maxbuffer (" + frameBytesMax + ") allows"
@@ -135,13 +135,13 @@ public final class InProcessClient implements AddressedClientLink {
         }
     }
 
-    /** The receiver takes everything at once. */
+    /** Always true, because the receiver accepts all output immediately. */
     @Override
     public boolean isWritable() {
         return true;
     }
 
-    /** So it is heard whenever sessions are reported. */
+    /** Always true, so that the session counts as active in every heartbeat report. */
     @Override
     public boolean madeProgress() {
         return true;
@@ -168,7 +168,7 @@ public final class InProcessClient implements AddressedClientLink {
 
     @Override
     public boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
-        return desk.tryAskProvider(
+        return authenticator.tryAskProvider(
                 scheme,
                 credentials,
                 peer,
@@ -187,7 +187,7 @@ public final class InProcessClient implements AddressedClientLink {
     public void wantFrames(boolean now) {
         wanted = now;
         if (now && !waiting.isEmpty()) {
-            loop.execute(this::takeWaiting); // Not now: the shard is in the middle of something.
+            loop.execute(this::deliverWaiting); // Deferred, to avoid re-entering the shard.
         }
     }
 }

@@ -8,12 +8,16 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** What the connections of one event loop share. It tells the loop's shard when a burst ends and when a deadline has passed. Owned by that loop. */
+/**
+ * The state and services that the connections of one event loop share. Notifies the loop's shard when a burst of reads ends and when
+ * its deadline has passed. Owned by that loop.
+ */
 final class LoopServices {
 
     /**
-     * After this many frames the shard works before the burst ends, so that the replica gets writes while the loop reads on. An overloaded shard does
-     * not: each part would take its full time, and the last socket would wait for all parts.
+     * After this many frames, the shard processes requests without waiting for the end of the burst, so that the replica receives
+     * writes while the loop continues to read. An overloaded shard skips this: each round would use its full time budget, and the last
+     * socket would wait for all rounds.
      */
     private static final int BURST_PART_FRAMES = 128;
 
@@ -90,7 +94,7 @@ final class LoopServices {
         guarded(serving -> serving.services().listener().connectionRefused());
     }
 
-    /** The size of one socket read. */
+    /** Returns the maximum size of one socket read. */
     int readBytes() {
         return shard == null ? Integer.MAX_VALUE : shard.flow().readBytes();
     }
@@ -112,8 +116,8 @@ final class LoopServices {
     }
 
     /**
-     * A connection has delivered its frames. The burst ends after the loop has read every ready socket, so that all their requests share one hold of the
-     * tree lock and one submission.
+     * Called after a connection has delivered its frames. The burst ends after the loop has read every ready socket, so that all their
+     * requests share one hold of the tree lock and one submission.
      */
     void endBurstLater() {
         if (!burstOpen) {
@@ -135,14 +139,17 @@ final class LoopServices {
         }
     }
 
-    /** Lets the shard do the work that has become ready. An overloaded shard does it at its deadline anyway. */
+    /**
+     * Lets the shard do the work that has become ready. An overloaded shard is skipped, because it does that work at its deadline
+     * anyway.
+     */
     void continueBurst() {
         if (shard != null && !shard.isOverloaded()) {
             guarded(SessionShard::amidBurst);
         }
     }
 
-    /** A disconnect can leave work for the shard's deadline. */
+    /** Schedules the shard's deadline, because a disconnect can leave deferred work. */
     void onDisconnected() {
         guarded(serving -> {});
     }
@@ -169,7 +176,7 @@ final class LoopServices {
         guarded(SessionShard::onDeadline);
     }
 
-    /** Runs a task outside a handler, where Netty would only log an exception. */
+    /** Runs a task and treats any exception as fatal. Outside a handler, Netty would only log the exception. */
     void run(Runnable task) {
         try {
             task.run();
@@ -183,11 +190,11 @@ final class LoopServices {
         try {
             executor.execute(() -> run(task));
         } catch (RejectedExecutionException stopped) {
-            // The loop has ended, and has closed its connections.
+            // The loop has stopped and has closed its connections.
         }
     }
 
-    /** An invariant is broken, so the server must stop. */
+    /** Reports a broken invariant, which stops the server. */
     void fail(Throwable cause) {
         onFailure.accept(cause);
     }

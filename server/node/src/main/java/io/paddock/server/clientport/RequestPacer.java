@@ -8,16 +8,19 @@ import io.paddock.server.flow.Hold;
 import io.paddock.server.session.connection.Connection;
 import java.util.concurrent.TimeUnit;
 
-/** Delays the requests of one socket as {@link RequestRates} demands. The socket is not read meanwhile. Owned by the event loop. */
+/** Delays the requests of one socket to enforce {@link RequestRates}. The socket is not read during a delay. Owned by the event loop. */
 final class RequestPacer {
 
     /**
-     * A request waits at most this part of the session timeout, even if the rate is then exceeded. So the server sees the session's activity, and the
-     * client gets responses, although its pings wait behind its requests.
+     * A request waits at most the session timeout divided by this number, even if it then exceeds the rate. The client's pings are
+     * queued behind its requests, so only these requests keep the session and the connection alive.
      */
     private static final int WAITS_PER_SESSION_TIMEOUT = 8;
 
-    /** With shorter waits, timers and system calls would be most of the work. The next requests use the slots that have passed. */
+    /**
+     * With shorter waits, timers and system calls would dominate the cost. The following requests use the time slots that passed
+     * during the wait.
+     */
     private static final long WAIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final RequestRates rates;
@@ -25,7 +28,7 @@ final class RequestPacer {
     private final Channel channel;
     private final Runnable resume;
 
-    /** The next frame has its slot. */
+    /** True if a time slot is already reserved for the next frame. */
     private boolean reserved;
 
     private boolean waiting;
@@ -39,8 +42,8 @@ final class RequestPacer {
     }
 
     /**
-     * Returns false if the frame at the buffer's reader index must wait. A long frame waits as soon as its header is here, so it holds no shared memory
-     * meanwhile. A client that has disconnected does not wait, because its last frame may close its session.
+     * Returns false if the frame at the buffer's reader index must wait. A long frame waits as soon as its header has arrived, so it
+     * holds no shared memory meanwhile. A client that has disconnected does not wait, because its last frame may close its session.
      *
      * @param connection null before the socket has joined a shard
      */
@@ -55,7 +58,8 @@ final class RequestPacer {
             if (waitNanos > 0) {
                 waitFor(Math.max(waitNanos, WAIT_NANOS_MIN));
                 if (authenticates(frames)) {
-                    // These frames are no activity when they are decoded, and the client's pings wait behind them.
+                    // Authentication frames do not count as session activity, and the client's pings are queued behind
+                    // them.
                     loop.guarded(shard ->
                             connection.onActive(shard.services().clock().nowMs()));
                 }

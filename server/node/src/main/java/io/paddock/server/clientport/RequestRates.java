@@ -15,7 +15,7 @@ public final class RequestRates {
 
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A client that was idle may use the slots of this much past time at once. */
+    /** A client that was idle may use the unused slots of this period in one burst. */
     private static final long BURST_NANOS = SECOND_NANOS;
 
     /** Bounds the work for a connection with thousands of identities. */
@@ -57,7 +57,10 @@ public final class RequestRates {
         return Math.min(waitNanos, waitNanosMax);
     }
 
-    /** A request that will not wait for its slot reserves none. Otherwise the debt would grow without end. */
+    /**
+     * Returns the time until the request's slot ends. A request that would exceed the maximum wait reserves no slot, because the
+     * backlog would otherwise grow without limit.
+     */
     private long reserve(AuthId identity, long slotNanos, long now, long waitNanosMax) {
         long until = reservedUntil.compute(identity, (unused, before) -> {
             long aheadNanos = before == null ? -BURST_NANOS : Math.max(before - now, -BURST_NANOS);
@@ -73,7 +76,7 @@ public final class RequestRates {
         }
     }
 
-    /** The addresses and identities that have sent requests recently. */
+    /** Returns the number of addresses and identities that have sent requests recently. */
     int size() {
         return reservedUntil.size();
     }

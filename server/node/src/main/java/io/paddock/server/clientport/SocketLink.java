@@ -23,14 +23,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Joins one client's socket to its connection in a shard: delivers its frames, sends its output and closes it. Owned by the event loop. */
+/** Links one client's socket to its connection in a shard: delivers its frames, sends its output and closes it. Owned by the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
 final class SocketLink implements AddressedClientLink {
 
     /** How long a client may take to receive the last bytes, or one piece of a command's response. */
     static final long LINGER_MS = 5_000;
 
-    /** Netty does not pool buffers above 1 MB. Each would be new memory, which the JVM clears first. */
+    /** Netty does not pool buffers above 1 MB. Each larger buffer would be a new allocation, which the JVM must zero first. */
     private static final int PIECE_BYTES_MAX = 512 << 10;
 
     /** The TLS engine with its session and keys takes about 8 KB. The rest is for an incomplete record. */
@@ -47,7 +47,7 @@ final class SocketLink implements AddressedClientLink {
     private final ChannelHandlerContext context;
     private final InetSocketAddress peer;
     private final ConnectionLimits limits;
-    private final ClientAuthenticator desk;
+    private final ClientAuthenticator authenticator;
     private final ClientTls tls;
     private final long acceptedNanos;
     private FrameHandler reader;
@@ -61,9 +61,9 @@ final class SocketLink implements AddressedClientLink {
     private RecordBoundaries records;
 
     /** Null until the first SASL step. */
-    private ClientSaslSession login;
+    private ClientSaslSession saslSession;
 
-    /** Cancelled at the end, or it would keep the closed connection in memory. */
+    /** Cancelled on close, because it would otherwise keep the closed connection in memory. */
     private ScheduledFuture<?> timer;
 
     private boolean command;
@@ -74,7 +74,7 @@ final class SocketLink implements AddressedClientLink {
 
     private long writes;
 
-    // What madeProgress saw last.
+    // The state of the output at the last call of madeProgress.
     private boolean hadQueuedOutput;
     private long writesDone;
     private long bytesDoneOfNext;
@@ -85,18 +85,18 @@ final class SocketLink implements AddressedClientLink {
             ChannelHandlerContext context,
             InetSocketAddress peer,
             ConnectionLimits limits,
-            ClientAuthenticator desk,
+            ClientAuthenticator authenticator,
             ClientTls tls) {
         this.loop = loop;
         this.context = context;
         this.peer = peer;
         this.limits = limits;
-        this.desk = desk;
+        this.authenticator = authenticator;
         this.tls = tls;
         this.acceptedNanos = context.executor().ticker().nanoTime();
     }
 
-    // From the handlers.
+    // Called by the handlers.
 
     void readBy(FrameHandler handler) {
         reader = handler;
@@ -112,7 +112,7 @@ final class SocketLink implements AddressedClientLink {
         return connection != null;
     }
 
-    /** The client's address and certificate. */
+    /** Returns the identities from the client's address and certificate. */
     List<AuthId> initialIdentities() {
         List<AuthId> identities = List.of(new AuthId("ip", AddressedClientLink.ipOf(peer)));
         return tls == null ? identities : tls.identities(context, identities);
@@ -148,7 +148,10 @@ final class SocketLink implements AddressedClientLink {
         }
     }
 
-    /** From now on {@link #close} does nothing: the command outlives a role change, and closes the socket after its response. */
+    /**
+     * Marks the connection as carrying a command. From now on {@link #close} does nothing: the command outlives a role change, and
+     * closes the socket after its response.
+     */
     void onCommand() {
         command = true;
         if (connection != null && !connection.isDisconnected()) {
@@ -169,7 +172,10 @@ final class SocketLink implements AddressedClientLink {
         return ignoresInput;
     }
 
-    /** The shard disconnects before its next flush closes the socket. Nothing would release the memory that a frame reserves in between. */
+    /**
+     * Returns true if frames may be delivered. The shard disconnects a client before its next flush closes the socket, and memory that
+     * a frame reserved in between would never be released.
+     */
     boolean takesFrames() {
         return !ignoresInput && (connection == null || !connection.isDisconnected());
     }
@@ -252,7 +258,7 @@ final class SocketLink implements AddressedClientLink {
     void onWritable() {
         if (connection != null) {
             shard.onWritable(connection);
-            context.executor().execute(loop::continueBurst); // Not now: the shard may be flushing.
+            context.executor().execute(loop::continueBurst); // Deferred, because the shard may be flushing.
         }
     }
 
@@ -269,7 +275,7 @@ final class SocketLink implements AddressedClientLink {
         }
     }
 
-    // From the shard.
+    // Called by the shard.
 
     @Override
     public InetSocketAddress peer() {
@@ -278,7 +284,7 @@ final class SocketLink implements AddressedClientLink {
 
     @Override
     public int heapBytes() {
-        // On a port that takes both, the first byte decides.
+        // On a port that accepts both TLS and plaintext, the first byte decides.
         boolean plain = tls == null || (connection != null && context.pipeline().get(SslHandler.class) == null);
         return PLAIN_HEAP_BYTES + (plain ? 0 : TLS_HEAP_BYTES);
     }
@@ -327,14 +333,17 @@ final class SocketLink implements AddressedClientLink {
         return queued == null ? 0 : queued.totalPendingWriteBytes() + (long) WRITE_OVERHEAD_BYTES * queued.size();
     }
 
-    /** Output is queued only when the socket is full, so its progress proves that the client reads. Output that leaves at once proves nothing. */
+    /**
+     * Returns true if queued output has advanced since the last call. Output is queued only when the socket is full, so this proves
+     * that the client is reading. Output that the socket accepts immediately proves nothing.
+     */
     @Override
     public boolean madeProgress() {
         ChannelOutboundBuffer queued = context.channel().unsafe().outboundBuffer();
         if (queued == null) {
             return false;
         }
-        // TLS joins and splits writes, so they are counted after it.
+        // TLS merges and splits writes, so count the writes that come out of the TLS handler.
         long done = (tls == null
                         ? writes
                         : context.pipeline().get(SocketWrites.class).count())
@@ -358,16 +367,20 @@ final class SocketLink implements AddressedClientLink {
 
     @Override
     public SaslStepResult login(byte[] token, List<AuthId> identities) {
-        if (login == null) {
-            login = desk.begin();
+        if (saslSession == null) {
+            saslSession = authenticator.begin();
         }
-        return desk.step(
-                login, token, identities, toString(), step -> context.executor().execute(() -> onSaslResult(step)));
+        return authenticator.step(
+                saslSession,
+                token,
+                identities,
+                toString(),
+                step -> context.executor().execute(() -> onSaslResult(step)));
     }
 
     @Override
     public boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
-        return desk.tryAskProvider(
+        return authenticator.tryAskProvider(
                 scheme,
                 credentials,
                 peer,
@@ -413,7 +426,7 @@ final class SocketLink implements AddressedClientLink {
         });
     }
 
-    /** Returns true after {@link #closeOutput}. The socket must then be read whatever the credit says. */
+    /** Returns true after {@link #closeOutput}. The socket must then be read regardless of the credit. */
     boolean lingers() {
         return lingers;
     }
@@ -438,7 +451,7 @@ final class SocketLink implements AddressedClientLink {
         return "Closing the connection of " + this + " with session 0x" + Long.toHexString(sessionId) + ": " + problem;
     }
 
-    /** The client's address, as ZooKeeper logs it. */
+    /** Returns the client's address, as ZooKeeper logs it. */
     @Override
     public String toString() {
         String host = AddressedClientLink.ipOf(peer);

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory of one event loop's sockets that no session accounts for: sockets without a session, and incomplete requests. At either limit the
- * loop closes the socket that has waited longest. So a new client or a four-letter command always gets in. Owned by the event loop.
+ * Limits the memory of one event loop's sockets that no session accounts for: sockets without a session, and incomplete requests. At
+ * either limit the loop closes the socket that has waited longest. So a new client or a four-letter command is always admitted. Owned
+ * by the event loop.
  */
 final class SocketMemory {
 
@@ -19,7 +20,7 @@ final class SocketMemory {
     private final long ownInputBytesMin;
     private final AtomicLong allInputBytes;
 
-    /** With their bytes. The oldest is first. */
+    /** The sockets without a session and their heap bytes, oldest first. */
     private final Map<SocketLink, Integer> sessionless = new LinkedHashMap<>();
 
     /** The sizes of the input buffers. The socket that has received nothing for the longest time is first. */
@@ -48,7 +49,7 @@ final class SocketMemory {
         }
     }
 
-    /** The socket has asked for a session, or is closed. */
+    /** Called when the socket has requested a session or has closed. */
     void removeSessionless(SocketLink link) {
         Integer bytes = sessionless.remove(link);
         if (bytes != null) {
@@ -56,14 +57,14 @@ final class SocketMemory {
         }
     }
 
-    /** The socket keeps a buffer of this size until more bytes arrive. This never closes that socket itself. */
+    /** Records that the socket holds a buffer of this size until more bytes arrive. This may close other sockets, but never this socket. */
     void keepInput(SocketLink link, int bytes) {
         releaseInput(link);
         inputs.put(link, bytes);
         addInput(bytes);
-        // A loop with little input leaves the closing to the loops that have more.
+        // Only loops with much buffered input close sockets.
         while (allInputBytes.get() > inputBytesMax && ownInputBytes > ownInputBytesMin && inputs.size() > 1) {
-            // A socket that the server does not read cannot make progress, so it is the last choice.
+            // A socket that the server does not read cannot make progress, so it is closed last.
             SocketLink stalled = inputs.keySet().stream()
                     .filter(each -> !each.equals(link) && each.isRead())
                     .findFirst()

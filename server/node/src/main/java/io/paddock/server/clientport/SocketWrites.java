@@ -6,8 +6,8 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 
 /**
- * Passes TLS records to the socket, and counts the writes, which differ from those of the shard. It can join small records, so that each costs neither
- * a buffer nor a system call. Owned by the loop of its connection.
+ * Passes TLS records to the socket and counts these writes, whose number differs from the number of the shard's writes. It can merge
+ * small records to save buffers and system calls. Owned by the event loop of its connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline or the caller's promise.
 final class SocketWrites extends ChannelOutboundHandlerAdapter {
