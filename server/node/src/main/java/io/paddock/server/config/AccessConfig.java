@@ -16,9 +16,10 @@ import java.util.SortedMap;
 /**
  * Authentication and ACL checks (server semantics, section 8; operations, section 3.4).
  *
- * @param eagerAclCheck the connected server refuses what its own tree forbids
+ * @param eagerAclCheck the server that a client is connected to checks the ACLs of a write against its own tree before it forwards the
+ *     write
  * @param trustForwardedFor the AdminServer takes the client address from {@code X-Forwarded-For}
- * @param providers classes of further schemes, and the options of custom providers, by the suffix of their key
+ * @param providers the classes of additional schemes, and the options of custom providers, by the suffix of their key
  * @param providerTimeoutMs how long a client waits for a custom provider
  * @param policyFile null without an access policy
  * @param sessionSecretFile null without a session secret
@@ -72,12 +73,18 @@ public record AccessConfig(
                 file(settings, Keys.SESSION_SECRET, "a file with the secret"));
     }
 
-    /** A client must authenticate with one of these before its first request. Empty if authentication is optional. */
+    /**
+     * Returns the enforced schemes. A client must authenticate with one of them before its first request. Empty if authentication is
+     * optional.
+     */
     public List<String> requiredSchemes() {
         return options.enforcedSchemes();
     }
 
-    /** An empty value usually comes from a template with an unset variable, and must not open the server. */
+    /**
+     * Returns the path, or null if the key is not set. An empty value is refused: it usually comes from a template with an unset
+     * variable, and must not silently disable a security feature.
+     */
     private static Path file(Settings settings, Key key, String expected) {
         Path file = settings.directory(key);
         if (file == null && settings.isSet(key)) {
@@ -136,12 +143,12 @@ public record AccessConfig(
     }
 
     static List<String> commaList(String text) {
-        List<String> words = new ArrayList<>();
-        for (String word : text.split(",", -1)) {
-            if (!word.isBlank()) {
-                words.add(word.trim());
+        List<String> items = new ArrayList<>();
+        for (String item : text.split(",", -1)) {
+            if (!item.isBlank()) {
+                items.add(item.trim());
             }
         }
-        return List.copyOf(words);
+        return List.copyOf(items);
     }
 }

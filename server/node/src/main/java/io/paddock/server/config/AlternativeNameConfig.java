@@ -22,8 +22,8 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
     private static final int KIND_MAX = 8;
 
     /**
-     * Returns null if the subject identifies a client. With TLS a mistake refuses the start: clients may share a subject, so
-     * falling back to it would give them each other's permissions.
+     * Returns null if the subject identifies a client. With TLS, an invalid setting prevents the start: clients may share a subject,
+     * so falling back to it would give them each other's permissions.
      */
     static AlternativeNameConfig read(Settings settings, boolean clientTls) {
         Problem.Severity severity = clientTls ? Problem.Severity.INVALID : Problem.Severity.WARN;

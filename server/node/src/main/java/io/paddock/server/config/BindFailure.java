@@ -41,12 +41,12 @@ public final class BindFailure {
         return reason + ". Check " + portKey;
     }
 
-    /** The advice for a port whose address has a key of its own. */
+    /** Returns the advice for a port whose address has its own key. */
     public static String changeAddress(String addressKey) {
         return "Set " + addressKey + " to a local address, or to 0.0.0.0 for all interfaces";
     }
 
-    /** The advice for a port whose address comes from this server's {@code server.N} line. */
+    /** Returns the advice for a port whose address comes from this server's {@code server.N} line. */
     public static String changeServerLine(long sid) {
         return "Correct server." + sid + " or the myid file. If other servers reach this one through NAT, set"
                 + " quorumListenOnAllIPs=true";

@@ -16,8 +16,8 @@ public record MetricsTlsConfig(int port, TlsSettings tls) {
     private static final String NOT_OPENED = "; metricsProvider.httpsPort is not opened";
 
     /**
-     * Returns null, with a warning, if the stores are unusable. The server still starts, because ZooKeeper 3.9 ignores these keys.
-     * Plaintext never takes the place of HTTPS.
+     * Returns null, with a warning, if the stores are unusable. The server still starts, because ZooKeeper 3.9 ignores these keys. The
+     * port never falls back to plaintext.
      */
     static MetricsTlsConfig read(Settings settings, int port) {
         try {

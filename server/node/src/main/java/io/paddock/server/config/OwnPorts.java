@@ -24,7 +24,10 @@ import java.util.function.Function;
  */
 record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
 
-    /** A single line is that of this server even without a number, if nothing else says a port. */
+    /**
+     * Finds this server's line. If there is only one line and {@code clientPort} is not set, that line is used even if its id does not
+     * match.
+     */
     static OwnPorts read(Settings settings, List<MemberLine> lines, long serverId, MetricsConfig metrics) {
         MemberLine own = lines.size() == 1 && !settings.isSet(Keys.CLIENT_PORT) ? lines.get(0) : null;
         for (MemberLine line : lines) {
@@ -50,8 +53,8 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
     }
 
     /**
-     * Returns null for a client address that the server needs for something else. The server then still starts and votes, so that a reconfig can
-     * correct the committed line.
+     * Returns the client address, or null if the server needs its port for something else. The server then still starts and votes, so
+     * that a reconfig can correct the committed line.
      */
     private static InetSocketAddress unlessTaken(
             Settings settings,
@@ -94,7 +97,7 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
             InetSocketAddress inLine = client.host().equals(PeerLine.ALL_INTERFACES)
                     ? new InetSocketAddress(client.port())
                     : new InetSocketAddress(InetAddress.getByName(client.host()), client.port());
-            return agreed(settings, own, inLine, what, inFile.apply(settings));
+            return reconcile(settings, own, inLine, what, inFile.apply(settings));
         } catch (UnknownHostException unresolvable) {
             String text = client.host() + ": Name or service not known";
             settings.refuse(own.at(), text, "a host name or address of this machine");
@@ -103,13 +106,13 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
     }
 
     /**
-     * If both the file and the line give an address they must mean the same one, however it is written. All interfaces in the file go
-     * with any address in the line, which then counts.
+     * Returns the address from the {@code server.N} line, and refuses the configuration if the static file sets a different one.
+     * Resolved addresses are compared. A wildcard address in the static file matches any address with the same port.
      */
-    private static InetSocketAddress agreed(
+    private static InetSocketAddress reconcile(
             Settings settings, MemberLine own, InetSocketAddress inLine, String what, InetSocketAddress inFile) {
         if (inFile == null) {
-            return inLine; // None, or one that is complained about elsewhere.
+            return inLine; // Not set, or invalid and reported elsewhere.
         }
         boolean samePort = inFile.getPort() == inLine.getPort();
         if (samePort && (inFile.getAddress().isAnyLocalAddress() || inFile.equals(inLine))) {
@@ -117,13 +120,13 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
         }
         settings.refuse(
                 own.at(),
-                what + " for this server (id = " + own.peer().sid() + ") in static config file is " + shown(inFile)
-                        + " is different from " + what + " found in dynamic file: " + shown(inLine),
+                what + " for this server (id = " + own.peer().sid() + ") in static config file is " + format(inFile)
+                        + " is different from " + what + " found in dynamic file: " + format(inLine),
                 "the same address in both, or in one of them");
         return null;
     }
 
-    private static String shown(InetSocketAddress address) {
+    private static String format(InetSocketAddress address) {
         return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 }

@@ -23,7 +23,7 @@ public record PeerSaslConfig(
         boolean officialHosts,
         boolean fipsMode) {
 
-    /** Null if servers are not to log in. */
+    /** Returns null if SASL between servers is disabled. */
     static PeerSaslConfig read(Settings settings) {
         PeerSaslConfig config = new PeerSaslConfig(
                 settings.flag(Keys.QUORUM_LEARNER_SASL),

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds two settings of one server that use the same port. The failed bind alone would blame another process. A conflict refuses
- * the start only if the server cannot start without both ports.
+ * Finds two settings of one server that use the same port. Without this check, the bind error would suggest that another process uses
+ * the port. A conflict is fatal only if the server cannot start without both ports.
  */
 final class PortConflicts {
 
@@ -30,7 +30,7 @@ final class PortConflicts {
         this.settings = settings;
     }
 
-    /** Returns all ports that the server binds. */
+    /** Reports the conflicts, and returns all ports that the server binds. */
     static List<ListeningPort> report(Settings settings, ServerConfig config, OwnPorts own) {
         PortConflicts ports = new PortConflicts(settings);
         ports.addClientPort(config.listen().clientAddress(), Keys.CLIENT_PORT, "the client port", own);

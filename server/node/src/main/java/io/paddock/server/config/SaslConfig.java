@@ -53,7 +53,7 @@ public record SaslConfig(
                 PeerSaslConfig.read(settings));
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "SaslConfig[configured=" + configured + ", section=" + section + ", schemeOn=" + schemeOn + ", required="

@@ -40,7 +40,7 @@ public record TlsConfig(
 
     private static final String SCHEME = "x509";
 
-    /** Ends the text of each problem that makes a TLS port unusable. */
+    /** The suffix of each message about a problem that makes a TLS port unusable. */
     private static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
 
     private static final Pattern MEANS_FALSE = Pattern.compile("(?i)[\"']?(false|no|off|0)[\"']?;?\\s*(#.*)?");
@@ -67,7 +67,7 @@ public record TlsConfig(
                 && member
                 && scheme.equals(SCHEME)
                 && settings.flag(Keys.RECONFIG_ENABLED)) {
-            clients = inReserve(settings);
+            clients = readForReconfiguration(settings);
         }
         TlsSettings servers = read(
                 settings,
@@ -95,43 +95,46 @@ public record TlsConfig(
     }
 
     /**
-     * Returns null if no port uses these settings. Stores that cannot be loaded do not end the start, as in ZooKeeper: the port then
-     * refuses every TLS connection.
+     * Returns null if no port uses these settings. Stores that cannot be loaded do not prevent the start, as in ZooKeeper: the port
+     * then refuses every TLS connection.
      *
-     * @param demanding the setting that requires TLS; null for none
-     * @param allowing the setting that accepts TLS as well as plaintext; null for none
+     * @param requiredBy the setting that requires TLS; null for none
+     * @param allowedBy the setting that accepts TLS as well as plaintext; null for none
      */
-    private static TlsSettings read(Settings settings, String prefix, Setting demanding, Setting allowing) {
-        if (demanding == null && allowing == null) {
+    private static TlsSettings read(Settings settings, String prefix, Setting requiredBy, Setting allowedBy) {
+        if (requiredBy == null && allowedBy == null) {
             return null;
         }
-        TlsSettings words;
+        TlsSettings parsed;
         try {
-            words = words(settings, prefix);
+            parsed = parse(settings, prefix);
         } catch (TlsProblem problem) {
             settings.refuse(place(settings, problem), problem.text(), problem.expected());
             return null;
         }
-        if (words.keyStore() != null || words.supplierClass() != null) {
-            check(settings, words);
-        } else if (demanding != null) {
+        if (parsed.keyStore() != null || parsed.supplierClass() != null) {
+            check(settings, parsed);
+        } else if (requiredBy != null) {
             settings.warn(
                     Kind.TLS_UNUSABLE,
-                    demanding,
+                    requiredBy,
                     "Keystore is required for SSL server: zookeeper." + prefix + "keyStore.location" + REFUSES_ALL,
                     prefix + "keyStore.location with the private key and the certificate of this server");
         } else {
             settings.warn(
-                    allowing,
+                    allowedBy,
                     "Without " + prefix + "keyStore.location only plaintext connections are accepted",
                     "a store with the private key and the certificate of this server");
             return null;
         }
-        return words;
+        return parsed;
     }
 
-    /** Replaces each invalid boolean or {@code clientAuth} with a warning, and never with a weaker check than it may have meant. */
-    private static TlsSettings words(Settings settings, String prefix) throws TlsProblem {
+    /**
+     * Parses the TLS settings. Replaces each invalid boolean or {@code clientAuth} value and logs a warning. The replacement is never
+     * a weaker check than the operator may have intended.
+     */
+    private static TlsSettings parse(Settings settings, String prefix) throws TlsProblem {
         Map<String, String> replaced = new HashMap<>();
         while (true) {
             try {
@@ -157,38 +160,41 @@ public record TlsConfig(
         return switch (name) {
             case "clientAuth" -> "need";
             case "allowReverseDnsLookup" -> "false";
-            // ZooKeeper reads every other value as false. That is kept only where the operator clearly meant it.
+            // ZooKeeper reads every other value as false. Paddock does so only where the operator clearly meant it.
             case "hostnameVerification", "clientHostnameVerification", "crl", "ocsp" ->
                 String.valueOf(!MEANS_FALSE.matcher(invalid.strip()).matches());
             default -> null;
         };
     }
 
-    /** For a port that a reconfiguration may open; null without both stores. No port needs them yet, so no mistake ends the start. */
-    private static TlsSettings inReserve(Settings settings) {
+    /**
+     * Returns the settings for a TLS port that a reconfiguration may open later, or null unless both stores or a context supplier are
+     * configured. No port needs the settings yet, so an error is only a warning.
+     */
+    private static TlsSettings readForReconfiguration(Settings settings) {
         try {
-            TlsSettings words = words(settings, TlsKeys.CLIENTS);
+            TlsSettings parsed = parse(settings, TlsKeys.CLIENTS);
             boolean complete =
-                    (words.keyStore() != null && words.trustStore() != null) || words.supplierClass() != null;
-            return complete ? TlsContext.load(words).settings() : null;
+                    (parsed.keyStore() != null && parsed.trustStore() != null) || parsed.supplierClass() != null;
+            return complete ? TlsContext.load(parsed).settings() : null;
         } catch (TlsProblem problem) {
             settings.warn(place(settings, problem), problem.text(), problem.expected());
             return null;
         }
     }
 
-    private static void check(Settings settings, TlsSettings words) {
-        TlsContext.problems(words)
+    private static void check(Settings settings, TlsSettings parsed) {
+        TlsContext.problems(parsed)
                 .forEach(problem -> settings.warn(
                         Kind.TLS_UNUSABLE, place(settings, problem), problem.text() + REFUSES_ALL, problem.expected()));
-        if (words.prefix().equals(TlsKeys.SERVERS) && words.clientCertificate() != ClientCertificate.NEED) {
+        if (parsed.prefix().equals(TlsKeys.SERVERS) && parsed.clientCertificate() != ClientCertificate.NEED) {
             settings.warn(
                     settings.find(Key.under(TlsKeys.SERVERS, "clientAuth")),
                     "A peer without a certificate can join this ensemble",
                     "need");
         }
-        if (words.trustStore() == null && words.supplierClass() == null) {
-            String key = words.prefix() + "trustStore.location";
+        if (parsed.trustStore() == null && parsed.supplierClass() == null) {
+            String key = parsed.prefix() + "trustStore.location";
             settings.warn(
                     Setting.missing(key, settings.file()),
                     "zookeeper." + key

@@ -13,12 +13,15 @@ public final class Tuning {
     private final ServerConfig config;
     private final Map<Tunable, Object> changed = new EnumMap<>(Tunable.class);
 
-    /** As at the start. */
+    /** Creates a tuning with the configured values. */
     public Tuning(ServerConfig config) {
         this.config = config;
     }
 
-    /** The same with one other value. Throws {@link IllegalArgumentException}, which says what was expected. */
+    /**
+     * Returns a copy with one value changed. Throws an {@link IllegalArgumentException} that names the expected values if the value is
+     * invalid.
+     */
     public Tuning with(Tunable setting, Object wanted) {
         Object value = Objects.equals(wanted, -1) ? meaningOfMinusOne(setting) : wanted;
         if (!setting.takes(value)) {
@@ -38,7 +41,7 @@ public final class Tuning {
         return next;
     }
 
-    /** For the bounds of session timeouts it asks for the default, as in {@code zoo.cfg}. */
+    /** For the session timeout bounds, -1 selects the default, as in {@code zoo.cfg}. */
     private int meaningOfMinusOne(Tunable setting) {
         return switch (setting) {
             case SESSION_TIMEOUT_MIN ->
@@ -62,7 +65,7 @@ public final class Tuning {
         return ((Number) value(setting)).longValue();
     }
 
-    /** The largest that there is, if the configuration says more. */
+    /** Returns the value, capped at {@link Integer#MAX_VALUE}. */
     public int int32(Tunable setting) {
         return (int) Math.min(Integer.MAX_VALUE, int64(setting));
     }
@@ -76,7 +79,7 @@ public final class Tuning {
     }
 
     public ConnectionThrottleConfig connectionThrottle() {
-        ConnectionThrottleConfig begun = config.connectionThrottle();
+        ConnectionThrottleConfig configured = config.connectionThrottle();
         return new ConnectionThrottleConfig(
                 int32(Tunable.TOKENS),
                 int32(Tunable.TOKEN_FILL_TIME),
@@ -85,9 +88,9 @@ public final class Tuning {
                 share(Tunable.DROP_INCREASE),
                 share(Tunable.DROP_DECREASE),
                 share(Tunable.DECREASE_RATIO),
-                begun.weighted(),
-                begun.globalWeight(),
-                begun.renewWeight(),
-                begun.localWeight());
+                configured.weighted(),
+                configured.globalWeight(),
+                configured.renewWeight(),
+                configured.localWeight());
     }
 }
