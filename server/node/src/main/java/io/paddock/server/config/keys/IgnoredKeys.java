@@ -148,7 +148,7 @@ final class IgnoredKeys {
                 "slotCapacity", "slotDuration", "maxDepth", "sampleRate", "initialDelay", "delay", "topPathMax")) {
             server("pathStats." + name, null, paths);
         }
-        // The scripts set the first one, as those of the original do.
+        // The scripts set the first of these, as ZooKeeper's scripts do.
         server("jmx.log4j.disable", "true", "a setting of Log4j, which ZooKeeper no longer uses");
         server("jmx.log4j.mbean", null, "a setting of Log4j, which ZooKeeper no longer uses");
     }
@@ -167,12 +167,12 @@ final class IgnoredKeys {
                 "outstandingHandshake.limit");
     }
 
-    /** Of every server. */
+    /** Adds a key that applies to every server. */
     private void server(String name, String fallback, String meaning, String... aliases) {
         table.add(new Key(name, Scope.PREFIXED, Form.TEXT, fallback, List.of(aliases), false, meaning));
     }
 
-    /** Only members of an ensemble would read it. */
+    /** Adds a key that applies only to servers in an ensemble. */
     private void member(String name, String fallback, String meaning, String... aliases) {
         table.add(new Key(name, Scope.PREFIXED, Form.TEXT, fallback, List.of(aliases), true, meaning));
     }
