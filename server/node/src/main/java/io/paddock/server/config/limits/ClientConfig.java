@@ -7,7 +7,7 @@ import io.paddock.server.config.parse.Settings;
 /**
  * The limits on the clients of one server. In each, {@link SpaceConfig#OFF} means no limit.
  *
- * @param stateBytes for connections and watches: {@link SpaceConfig#FROM_HEAP} or a number of bytes
+ * @param stateBytes the heap limit for connections and watches: {@link SpaceConfig#FROM_HEAP} or a number of bytes
  * @param journalBytes the size of the session journal, which always has a limit; 0 disables the journal
  * @param multiReadOps zero or less means no limit, as for {@code multiReadBytes}
  */
@@ -20,10 +20,13 @@ public record ClientConfig(
         int multiReadOps,
         long multiReadBytes) {
 
-    /** With less, the longest event would not fit into a file of the journal. */
+    /** With a smaller journal, the longest event would not fit into one journal file. */
     private static final long JOURNAL_BYTES_MIN = 1 << 20;
 
-    /** ZooKeeper's defaults apply only if a key is set to something that is not a number, because that operator wants a limit. */
+    /**
+     * ZooKeeper's default. It applies only if the key is set to something that is not a number, because the operator then evidently
+     * wants a limit.
+     */
     private static final int ZOOKEEPER_MULTI_READ_OPS = 1_000;
 
     private static final long ZOOKEEPER_MULTI_READ_BYTES = 64 << 20;

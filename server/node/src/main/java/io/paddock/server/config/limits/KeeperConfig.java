@@ -4,7 +4,7 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Settings;
 
 /**
- * ClickHouse Keeper's extensions.
+ * The settings for ClickHouse Keeper's protocol extensions.
  *
  * @param multiReadBytesMax the longest multiRead request of a client that uses them; 0 derives it from the heap
  */

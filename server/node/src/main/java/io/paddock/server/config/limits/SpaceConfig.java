@@ -10,7 +10,7 @@ import io.paddock.server.config.parse.Settings;
  *
  * @param treeBytes {@link #FROM_HEAP} or a number of bytes
  * @param ephemeralsPerSession {@link #FROM_HEAP} or a count
- * @param error what a refused request fails with
+ * @param error the error code of a refused request
  * @param diskReserveBytes the free disk space below which growth is refused; 0 derives it from the tree
  */
 public record SpaceConfig(
