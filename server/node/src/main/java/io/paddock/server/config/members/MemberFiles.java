@@ -25,38 +25,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The files in which a server stores membership changes (specification, quorum protocol 15.6).
- * {@code zoo.cfg.dynamic.<version>} has the current members, {@code zoo.cfg} names that file, and
- * {@code zoo.cfg.dynamic.next} has the proposed members. Each file is replaced atomically, and is on disk when a method
- * returns.
+ * The files in which a server stores membership changes (specification, quorum protocol 15.6). {@code zoo.cfg.dynamic.<version>} has
+ * the current members, {@code zoo.cfg} names that file, and {@code zoo.cfg.dynamic.next} has the proposed members. Each file is
+ * replaced atomically, and is on disk when a method returns.
  *
- * <p>If {@code zoo.cfg} is a {@link MountedFile}, its directory ends with the container. The commands then put the other files into the data directory,
- * as {@code mounted-zoo.cfg.*}. A server overwrites a mounted file only if it names such a file, because other containers may share any other.
+ * <p>If {@code zoo.cfg} is a {@link MountedFile}, anything else in its directory is lost with the container. The command-line tools
+ * then put the other files into the data directory, as {@code mounted-zoo.cfg.*}. A server overwrites a mounted file only if it
+ * already refers to a {@code mounted-} file. Otherwise other containers may be sharing it.
  *
  * <p>Owned by the replica thread.
  */
 public final class MemberFiles {
 
     private static final String VERSION = "version=";
-    private static final String EVERYWHERE = "0.0.0.0";
+    private static final String ALL_INTERFACES = "0.0.0.0";
 
     private static final String MOUNTED = "mounted-";
 
     private final Path file;
     private final long sid;
-    /** Of the configuration as it was last written; null while that is not known. */
+    /** The keys of the configuration file as it was last written; null if they are unknown. */
     private Set<String> keys;
 
     /**
-     * @param file the configuration of the server
-     * @param sid whose line may say where clients connect
+     * @param file the server's configuration file
+     * @param sid the id of this server, whose {@code server.N} line may contain its client addresses
      */
     public MemberFiles(Path file, long sid) {
         this.file = file.toAbsolutePath();
         this.sid = sid;
     }
 
-    /** Returns where a command keeps the file that belongs to this configuration file and has this suffix. */
+    /** Returns the path at which a command-line tool stores the configuration file's companion with this suffix. */
     public static Path companion(Path file, Path dataDir, String suffix) throws IOException {
         String name = file.getFileName() + suffix;
         return MountedFile.isMountPoint(file)
@@ -64,9 +64,9 @@ public final class MemberFiles {
                 : file.resolveSibling(name);
     }
 
-    /** The members that were proposed when the server was last up; null if there were none. */
+    /** Returns the members that were proposed when the server last ran, or null if there were none. */
     public Ensemble proposed() throws IOException {
-        Path next = beside(".dynamic.next");
+        Path next = companionPath(".dynamic.next");
         if (!Files.exists(next)) {
             return null;
         }
@@ -77,24 +77,24 @@ public final class MemberFiles {
         }
     }
 
-    /** These are proposed, or {@code null}: nothing is. */
+    /** Stores the proposed members. Null deletes the stored proposal. */
     public void propose(Ensemble members) throws IOException {
         if (members == null) {
-            BusyFiles.deleteIfExists(beside(".dynamic.next"));
+            BusyFiles.deleteIfExists(companionPath(".dynamic.next"));
         } else {
             String lines = members(members) + "\n" + VERSION + Long.toHexString(members.version());
-            DurableFiles.replace(beside(".dynamic.next"), lines.getBytes(StandardCharsets.UTF_8));
+            DurableFiles.replace(companionPath(".dynamic.next"), lines.getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /**
-     * These are in force, and a restart begins with them. Members without a version go into {@code zoo.cfg} itself.
+     * Stores the active members, which the next start uses. Members without a version are written into {@code zoo.cfg} itself.
      *
-     * @param before those until now
+     * @param before the previously active members
      */
     public void activate(Ensemble members, Ensemble before) throws IOException {
         keys = null;
-        Path stem = beside("");
+        Path stem = companionPath("");
         if (stem.equals(file) && MountedFile.isMountPoint(file)) {
             throw new IOException(file + " is mounted as a single file; mount its directory instead");
         }
@@ -104,12 +104,12 @@ public final class MemberFiles {
         keys = kept;
     }
 
-    /** Adds the changes of {@link #activate} to those of a command. */
+    /** Adds the file changes that {@link #activate} would make to the changes of a command-line tool. */
     public void plan(FileChanges changes, Path dataDir, Ensemble members, Ensemble before) throws IOException {
         addChanges(changes, companion(file, dataDir, ""), members, before);
     }
 
-    /** Returns the keys that stay in the configuration file. */
+    /** Returns the keys that remain in the configuration file. */
     private Set<String> addChanges(FileChanges changes, Path stem, Ensemble members, Ensemble before)
             throws IOException {
         Path dynamic = stem.resolveSibling(stem.getFileName() + ".dynamic." + Long.toHexString(members.version()));
@@ -139,7 +139,7 @@ public final class MemberFiles {
         });
         String path = TextFile.propertyValue(dynamic.toString());
         String all = rest + (rest.isEmpty() || rest.endsWith("\n") ? "" : "\n")
-                + (self == null ? clients(former, kept) : "")
+                + (self == null ? clientPortLines(former, kept) : "")
                 + (losesWildcard ? listenOnAll + "=true\n" : "")
                 + (hasOneVoter ? standalone + "=false\n" : "")
                 + (members.version() == 0 ? members(members) : Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path) + "\n";
@@ -147,48 +147,55 @@ public final class MemberFiles {
         return kept;
     }
 
-    /** False if only its line can give this member a plain port at its next start. */
+    /**
+     * Returns false if the configuration file is known to have no {@code clientPort}. At the next start, only the {@code server.N}
+     * line can then set a plaintext port.
+     */
     public boolean namesClientPort() {
         return keys == null || keys.contains(Keys.CLIENT_PORT.name());
     }
 
-    /** The same for the port that speaks TLS. */
+    /** Like {@link #namesClientPort}, for {@code secureClientPort}. */
     public boolean namesSecureClientPort() {
         return keys == null || keys.contains(Keys.SECURE_CLIENT_PORT.name());
     }
 
-    /** Who is no member any more has no line that says where its clients connect. */
-    private static String clients(Peer former, Set<String> kept) {
+    /**
+     * Returns the client port keys for a server that was removed from the ensemble, and so has no {@code server.N} line with its
+     * client addresses.
+     */
+    private static String clientPortLines(Peer former, Set<String> kept) {
         if (former == null) {
             return "";
         }
-        return clients(former.client(), Keys.CLIENT_PORT, Keys.CLIENT_PORT_ADDRESS, kept)
-                + clients(former.secureClient(), Keys.SECURE_CLIENT_PORT, Keys.SECURE_CLIENT_PORT_ADDRESS, kept);
+        return clientPortLines(former.client(), Keys.CLIENT_PORT, Keys.CLIENT_PORT_ADDRESS, kept)
+                + clientPortLines(
+                        former.secureClient(), Keys.SECURE_CLIENT_PORT, Keys.SECURE_CLIENT_PORT_ADDRESS, kept);
     }
 
-    private static String clients(Peer.ClientAddress at, Key port, Key address, Set<String> kept) {
+    private static String clientPortLines(Peer.ClientAddress at, Key port, Key address, Set<String> kept) {
         if (at == null) {
             return "";
         }
-        boolean everywhere = at.host().equals(EVERYWHERE) || kept.contains(address.name());
+        boolean omitAddress = at.host().equals(ALL_INTERFACES) || kept.contains(address.name());
         return (kept.contains(port.name()) ? "" : port.name() + "=" + at.port() + "\n")
-                + (everywhere ? "" : address.name() + "=" + at.host() + "\n");
+                + (omitAddress ? "" : address.name() + "=" + at.host() + "\n");
     }
 
     private static boolean isReplaced(String key, Peer self) {
-        boolean saysWhereClientsConnect = self != null && self.client() != null;
-        boolean saysWhereTlsIs = self != null && self.secureClient() != null;
+        boolean lineHasClientAddress = self != null && self.client() != null;
+        boolean lineHasSecureAddress = self != null && self.secureClient() != null;
         return Keys.isMemberKey(key)
                 || key.equals(Keys.DYNAMIC_CONFIG_FILE.name())
                 || key.equals(Keys.PEER_TYPE.name())
-                || (saysWhereClientsConnect
+                || (lineHasClientAddress
                         && (key.equals(Keys.CLIENT_PORT.name()) || key.equals(Keys.CLIENT_PORT_ADDRESS.name())))
-                || (saysWhereTlsIs
+                || (lineHasSecureAddress
                         && (key.equals(Keys.SECURE_CLIENT_PORT.name())
                                 || key.equals(Keys.SECURE_CLIENT_PORT_ADDRESS.name())));
     }
 
-    /** Sorted as text, without the version: the name of the file has it. */
+    /** Returns the member lines, sorted as text. The version is omitted, because it is part of the file name. */
     private static String members(Ensemble members) {
         List<String> lines =
                 new ArrayList<>(Arrays.asList(EnsembleText.write(members).split("\n")));
@@ -210,7 +217,7 @@ public final class MemberFiles {
         }
     }
 
-    private Path beside(String suffix) throws IOException {
+    private Path companionPath(String suffix) throws IOException {
         if (MountedFile.isMountPoint(file)) {
             Path list = currentList();
             String stem = MOUNTED + file.getFileName();
