@@ -13,9 +13,9 @@ public final class RedactedConfig {
     private RedactedConfig() {}
 
     /**
-     * The text with {@value Setting#HIDDEN} in place of each secret.
+     * Returns the text with {@value Setting#HIDDEN} in place of each secret.
      *
-     * @param text of a properties file
+     * @param text the content of a properties file
      */
     public static String of(String text) {
         List<Setting> secrets = new ArrayList<>(secretsOf(text));
@@ -34,7 +34,7 @@ public final class RedactedConfig {
                 .toList();
     }
 
-    /** The lines of an entry, of which all but the last end with a backslash. */
+    /** Hides the value of one entry, and clears its continuation lines. */
     private static void hide(String[] lines, Setting secret) {
         int line = secret.line() - 1;
         boolean continued = lines[line].stripTrailing().endsWith("\\");

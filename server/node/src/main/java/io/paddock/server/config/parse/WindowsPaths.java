@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Decides what a path with single backslashes means on Windows. ZooKeeper takes them for escapes, so {@code C:\zk\data} becomes the <i>mangled</i>
- * path {@code C:zkdata}, which is relative to the working directory. Paddock uses the path as written, unless that would abandon data.
+ * Decides what a path with single backslashes means on Windows. ZooKeeper treats them as escapes, so {@code C:\zk\data} becomes the
+ * <i>mangled</i> path {@code C:zkdata}, which is relative to the working directory. Paddock uses the path as written, unless that
+ * would abandon data.
  *
  * @param otherStarts the other directories in which ZooKeeper may have been started
  */
@@ -21,13 +22,16 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
     private static final Pattern PATH_KEY = Pattern.compile(DATA_KEY
             + "|dynamicConfigFile|oraclePath|accessPolicyFile|sessionSecretFile|.*Store\\.(location|passwordPath)");
 
-    /** Has only the escapes that {@code Properties.store} writes for a path, and may continue in the next line. */
+    /**
+     * Matches a value that has only the escapes that {@code Properties.store} writes for a path. The value may continue on the next
+     * line.
+     */
     private static final Pattern ESCAPED = Pattern.compile("(?:[^\\\\]|\\\\[\\\\/:=#! ]|\\\\u\\p{XDigit}{4})*+\\\\?");
 
-    /** After a drive, a backslash starts no escape, unless the path also has doubled backslashes. */
+    /** After a drive letter, a backslash does not start an escape, unless the path also has doubled backslashes. */
     private static final Pattern DRIVE_AND_SINGLE_BACKSLASH = Pattern.compile("[A-Za-z]:\\\\(?![\\\\/]|.*\\\\\\\\)");
 
-    /** Covers the installation, and the directories in which a command prompt opens. */
+    /** Creates an instance that searches the installation's directories, and the directories in which a command prompt opens. */
     static WindowsPaths forFile(String configFile) {
         List<String> starts = new ArrayList<>(List.of(System.getProperty("user.home")));
         starts.add(System.getenv("SystemRoot") + "/System32");
@@ -102,7 +106,7 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
         }
     }
 
-    /** A directory that cannot be listed counts as data. */
+    /** A directory that cannot be listed is assumed to contain data. */
     private static boolean hasData(Path directory) {
         File files = directory.resolve("version-2").toFile();
         String[] names = files.list();
