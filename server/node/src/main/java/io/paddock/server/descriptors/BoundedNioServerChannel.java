@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class BoundedNioServerChannel extends NioServerSocketChannel {
 
-    /** Several sockets may accept at the same time, so each takes only a part of the room. */
+    /** Several sockets may accept at the same time, so each uses only a fraction of the free descriptors. */
     private static final int PARTS = 8;
 
     @Override

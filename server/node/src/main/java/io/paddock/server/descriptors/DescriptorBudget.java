@@ -13,8 +13,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether the process can spare a file descriptor for an accepted connection. Thread-safe.
  *
- * <p>Connections are counted as they come and go. All other descriptors, including those of an application that embeds the server, are measured. A
- * measurement lists every open descriptor, so it is repeated only while connections arrive, and on another thread unless a refusal depends on it.
+ * <p>Connections are counted as they open and close. All other descriptors, including those of an application that embeds the server,
+ * are measured. A measurement lists every open descriptor, so it is repeated only while connections arrive, and on another thread
+ * unless a refusal depends on it.
  */
 public final class DescriptorBudget {
 
@@ -32,13 +33,16 @@ public final class DescriptorBudget {
     private static final int IDLE_CONNECTIONS_MIN = 8;
     private static final long MEASURE_PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
-    /** What a connection is for. Each use leaves some descriptors to the later ones, and the last leaves some for files and outgoing connections. */
+    /**
+     * The purpose of a connection, from lowest to highest priority. Each use leaves some descriptors for the higher priorities. The
+     * last leaves some for files and outgoing connections.
+     */
     public enum Use {
         SESSION(RESERVE_MAX, "a client session"),
         /** Until its first bytes arrive, a connection may be for a four-letter command. */
         CLIENT_PORT(84, "a connection to the client port"),
         ADMIN_SERVER(72, "a connection to the AdminServer"),
-        /** A probe must fit beside the idle connections of this port, the election port and the quorum port. */
+        /** A health probe must still be accepted while this port, the election port and the quorum port hold idle connections. */
         METRICS_PORT(40, "a connection to the metrics port"),
         PEER_PORT(32, "a connection to the election or quorum port");
 
@@ -89,7 +93,7 @@ public final class DescriptorBudget {
         connections.decrementAndGet();
     }
 
-    /** Whether the counted connections leave fewer descriptors than this use must leave. */
+    /** Returns true if fewer descriptors are free than this use must leave. */
     public boolean isExceeded(Use use) {
         if (room(use) >= 0) {
             return false;
@@ -98,7 +102,10 @@ public final class DescriptorBudget {
         return room(use) < 0;
     }
 
-    /** How many idle connections a port may keep before it closes the oldest. They must not displace clients, or lock out that port's real users. */
+    /**
+     * Returns how many idle connections a port may keep before it closes the oldest. Idle connections must not displace clients or
+     * lock out the port's real users.
+     */
     public long idleConnectionsMax() {
         return Math.max(IDLE_CONNECTIONS_MIN, room(Use.SESSION) / 2);
     }
@@ -114,7 +121,7 @@ public final class DescriptorBudget {
                 nanoTime.getAsLong());
     }
 
-    /** How many more connections fit. Under a tiny limit, the reserve shrinks to a third of the available descriptors. */
+    /** Returns how many more connections fit. Under a tiny limit, the reserve shrinks to a third of the available descriptors. */
     long room(Use use) {
         long available = measurement().available;
         long reserve = Math.min(RESERVE_MAX, available / 3);
@@ -150,7 +157,7 @@ public final class DescriptorBudget {
         long startNanos = nanoTime.getAsLong();
         long before = connections.get();
         long all = open.getAsLong();
-        // If connections came or went meanwhile, err towards a larger reserve.
+        // If connections opened or closed meanwhile, err towards a larger reserve.
         long others = all - Math.min(before, connections.get());
         long available;
         if (max == 0) {
@@ -160,7 +167,7 @@ public final class DescriptorBudget {
         } else if (last != null && last.limit == max) {
             available = last.available; // Counting needs a free descriptor itself.
         } else {
-            available = max - Math.min(max / 2, 2 * RESERVE_MAX); // A guess at what the JVM has open.
+            available = max - Math.min(max / 2, 2 * RESERVE_MAX); // Estimate the JVM's own open files.
         }
         long endNanos = nanoTime.getAsLong();
         long pauseNanos = Math.max(MEASURE_PAUSE_NANOS_MIN, 20 * (endNanos - startNanos));

@@ -7,8 +7,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.paddock.server.descriptors.DescriptorBudget.Use;
 
 /**
- * The handler of a listening socket that closes the connections for which the process has no descriptor to spare. It closes them on the accepting
- * thread: in a burst, connections on their way to another event loop would take the whole reserve. Immutable.
+ * The handler of a listening socket that closes the connections for which the process has no descriptor to spare. It closes them on
+ * the accepting thread. Otherwise, in a burst, the connections that are queued for another event loop would use up the reserve.
+ * Immutable.
  */
 @Sharable
 public final class DescriptorGuard extends ChannelInboundHandlerAdapter {
