@@ -67,7 +67,7 @@ public final class Configuration {
         return this;
     }
 
-    /** Throws {@link InvalidConfiguration} with everything that is wrong. */
+    /** Reads and validates the configuration. Throws an {@link InvalidConfiguration} that lists all errors. */
     ServerConfig read() {
         Properties properties = new Properties();
         if (readsSystemProperties) {

@@ -79,8 +79,8 @@ public final class EmbeddedServer implements AutoCloseable {
             if (!netty.has("4.1")) {
                 throw e;
             }
-            String cure = "The server needs Netty 4.2: import io.netty:netty-bom 4.2, or use paddock-testing-shaded";
-            throw new IllegalStateException(netty.explain(e, cure), e);
+            String remedy = "The server needs Netty 4.2: import io.netty:netty-bom 4.2, or use paddock-testing-shaded";
+            throw new IllegalStateException(netty.explain(e, remedy), e);
         }
     }
 
@@ -198,26 +198,26 @@ public final class EmbeddedServer implements AutoCloseable {
      */
     @Override
     public void close() {
-        end(server::stop);
+        stopOnce(server::stop);
     }
 
     /** Stops the server without completing the requests in flight, so that a test can imitate a crash. */
     public void kill() {
-        end(server::halt);
+        stopOnce(server::halt);
     }
 
-    private interface Ending {
+    private interface StopAction {
         void run() throws InterruptedException;
     }
 
-    private synchronized void end(Ending ending) {
+    private synchronized void stopOnce(StopAction action) {
         if (closed) {
             return;
         }
         closed = true;
-        boolean interrupted = Thread.interrupted(); // Its end has to be waited for.
+        boolean interrupted = Thread.interrupted(); // Clear the flag, because the stop must be awaited.
         try {
-            ending.run();
+            action.run();
         } catch (InterruptedException e) {
             interrupted = true;
         }
