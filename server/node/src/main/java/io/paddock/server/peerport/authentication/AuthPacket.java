@@ -10,7 +10,7 @@ import io.paddock.common.wire.WireOutput;
  *
  * @param token empty if there is none
  */
-@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+@SuppressWarnings("ArrayRecordComponent") // Packets are never compared.
 record AuthPacket(Status status, byte[] token) {
 
     /** The state of the authentication, as the sender of the packet sees it. */
@@ -35,12 +35,12 @@ record AuthPacket(Status status, byte[] token) {
         }
     }
 
-    /** No other first bytes of a connection between servers look like it. */
+    /** Identifies a SASL packet. No other protocol between servers begins with these bytes. */
     static final long MAGIC = 0x5f2435013501edccL;
 
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES + Integer.BYTES;
 
-    /** A ticket with all groups of its owner may have some ten thousand. */
+    /** A Kerberos ticket that lists all groups of its owner can have tens of thousands of bytes. */
     private static final int TOKEN_BYTES_MAX = 1 << 18;
 
     private static final byte[] EMPTY = {};
@@ -49,7 +49,7 @@ record AuthPacket(Status status, byte[] token) {
         token = token == null ? EMPTY : token;
     }
 
-    /** The first packet there, which is read; null if it is not whole. */
+    /** Reads the first packet from the buffer. Returns null, and consumes nothing, if the packet is incomplete. */
     static AuthPacket tryRead(ByteBuf in) {
         if (in.readableBytes() < HEADER_BYTES) {
             return null;
@@ -80,7 +80,7 @@ record AuthPacket(Status status, byte[] token) {
                 .toByteArray());
     }
 
-    /** Without the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "AuthPacket[" + status + "]";

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
 
-    /** The event behind the login. */
+    /** The user event that is fired when the connection has passed authentication. */
     public static final Object PASSED = new Object();
 
     public static final String MISSING =
@@ -33,48 +33,48 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingSaslHandler.class);
 
     /**
-     * Who logs in begins at once. On the election port somebody else may have nothing to say, and waits to be told something: he is let
-     * through after so long.
+     * A peer that uses SASL sends its first packet immediately. On the election port, a peer without SASL may send nothing until it
+     * has received a message. If SASL is optional, such a peer passes after this time.
      */
     private static final int SILENT_MS_MAX = 500;
 
     private static final int STEPS_MAX = 6;
 
-    private final PeerSaslService logins;
-    private final SaslStepRunner helpers;
-    private final RejectedConnectionLog complaints;
+    private final PeerSaslService sasl;
+    private final SaslStepRunner stepRunner;
+    private final RejectedConnectionLog rejections;
     private final boolean mayBeSilent;
     private final Collected collected = new Collected();
     private ChannelHandlerContext context;
-    /** Null until the other side logs in. Used by one thread after the other. */
+    /** Null until the peer starts SASL. Used by one thread at a time. */
     private SaslExchange exchange;
 
-    private boolean loggingIn;
+    private boolean usesSasl;
     private boolean stepping;
     private int steps;
     private boolean done;
     private boolean refused;
 
-    /** With {@code mayBeSilent}, the other side need not send first. */
+    /** @param mayBeSilent true if the peer does not have to send first */
     public IncomingSaslHandler(
-            PeerSaslService logins, SaslStepRunner helpers, RejectedConnectionLog complaints, boolean mayBeSilent) {
-        this.logins = logins;
-        this.helpers = helpers;
-        this.complaints = complaints;
+            PeerSaslService sasl, SaslStepRunner stepRunner, RejectedConnectionLog rejections, boolean mayBeSilent) {
+        this.sasl = sasl;
+        this.stepRunner = stepRunner;
+        this.rejections = rejections;
         this.mayBeSilent = mayBeSilent;
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail.
+    @SuppressWarnings("FutureReturnValueIgnored") // The task cannot fail.
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        if (mayBeSilent && !logins.insists()) {
+        if (mayBeSilent && !sasl.insists()) {
             ctx.executor().schedule(this::passSilent, SILENT_MS_MAX, TimeUnit.MILLISECONDS);
         }
     }
 
     private void passSilent() {
-        if (!loggingIn && !done && context.channel().isActive()) {
+        if (!usesSasl && !done && context.channel().isActive()) {
             pass();
         }
     }
@@ -85,19 +85,19 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
         if (done) {
             collected.release();
         } else if (!stepping) {
-            take(in);
+            process(in);
         }
     }
 
-    private void take(ByteBuf in) {
-        if (!loggingIn) {
+    private void process(ByteBuf in) {
+        if (!usesSasl) {
             if (in.readableBytes() < Long.BYTES) {
                 return;
             }
-            loggingIn = in.getLong(in.readerIndex()) == AuthPacket.MAGIC;
+            usesSasl = in.getLong(in.readerIndex()) == AuthPacket.MAGIC;
         }
-        if (!loggingIn) {
-            if (logins.insists()) {
+        if (!usesSasl) {
+            if (sasl.insists()) {
                 refuse(MISSING);
             } else {
                 pass();
@@ -117,10 +117,10 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
     private void step(byte[] token) {
         stepping = true;
         context.channel().config().setAutoRead(false);
-        helpers.take(
+        stepRunner.take(
                 () -> {
                     if (exchange == null) {
-                        exchange = logins.accept();
+                        exchange = sasl.accept();
                     }
                     return exchange.answer(token);
                 },
@@ -147,7 +147,7 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // If it does not get there the connection ends, which is looked at.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write ends in channelInactive.
     private void send(Status status, byte[] token) {
         context.writeAndFlush(new AuthPacket(status, token).toBytes());
     }
@@ -161,7 +161,7 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
         context.fireChannelReadComplete();
     }
 
-    /** True if the log has a line about it. */
+    /** Returns true if this handler has refused the connection, and so has already logged the reason. */
     public boolean hasRefused() {
         return refused;
     }
@@ -172,8 +172,8 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
             done = true;
             refused = true;
             collected.release();
-            complaints.closing((InetSocketAddress) context.channel().remoteAddress(), why);
-            if (loggingIn) {
+            rejections.closing((InetSocketAddress) context.channel().remoteAddress(), why);
+            if (usesSasl) {
                 send(Status.ERROR, null);
             }
             context.close();

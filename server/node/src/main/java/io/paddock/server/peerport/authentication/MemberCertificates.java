@@ -15,9 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Accepts a server only if its certificate is for a host in the member list. So a client cannot pose as a server, even
- * if the same CA signed its certificate (hazard H39). A host may be listed by name and certified by address, or the
- * other way round. Any thread.
+ * Accepts a server only if its certificate is for a host in the member list. So a client cannot pose as a server, even if the same CA
+ * signed its certificate (hazard H39). A host may be listed by name and certified by address, or the other way round. Thread-safe.
  */
 public final class MemberCertificates implements PeerCheck {
 
@@ -27,13 +26,13 @@ public final class MemberCertificates implements PeerCheck {
     private volatile Listed listed;
     private final boolean reverseNames;
 
-    /** @param reverseNames a certificate may also have the name that belongs to the address of a member */
+    /** @param reverseNames also accept a certificate for the name that a reverse DNS lookup of a member's address returns */
     public MemberCertificates(Ensemble ensemble, boolean reverseNames) {
         this.reverseNames = reverseNames;
         set(ensemble, ensemble);
     }
 
-    /** The members are others, or others are proposed: those are let in too. */
+    /** Updates the member list. Certificates of both the current and the proposed members are accepted. */
     public void set(Ensemble current, Ensemble proposed) {
         Listed next = new Listed(new LinkedHashSet<>(), new TreeSet<>());
         for (Ensemble ensemble : List.of(current, proposed)) {
@@ -73,7 +72,7 @@ public final class MemberCertificates implements PeerCheck {
                 }
             }
         } catch (UnknownHostException e) {
-            // Then it has no other name either.
+            // A host that does not resolve has no address or reverse name to match.
         }
         return false;
     }

@@ -17,24 +17,24 @@ import java.util.function.Consumer;
  */
 public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
 
-    private final PeerSaslService logins;
-    private final SaslStepRunner helpers;
+    private final PeerSaslService sasl;
+    private final SaslStepRunner stepRunner;
     private final String host;
     private final Dialler.Opened opened;
     private final Collected collected = new Collected();
     private ChannelHandlerContext context;
-    /** Null until it is made. Used by one thread after the other. */
-    private SaslInitiator talk;
+    /** Null until the first step has created it. Used by one thread at a time. */
+    private SaslInitiator exchange;
 
-    /** A step is in flight. TLS still delivers the records that it has read, and they may belong to the next handler. */
+    /** True while a step is in flight. TLS still delivers the records that it has already read, and they may belong to the next handler. */
     private boolean stepping;
 
     private boolean done;
 
-    /** The host is that of the other server, as the configuration writes it. */
-    public OutgoingSaslHandler(PeerSaslService logins, SaslStepRunner helpers, String host, Dialler.Opened opened) {
-        this.logins = logins;
-        this.helpers = helpers;
+    /** @param host the other server's host, as written in the configuration */
+    public OutgoingSaslHandler(PeerSaslService sasl, SaslStepRunner stepRunner, String host, Dialler.Opened opened) {
+        this.sasl = sasl;
+        this.stepRunner = stepRunner;
         this.host = host;
         this.opened = opened;
     }
@@ -44,8 +44,8 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
         context = ctx;
         step(
                 () -> {
-                    talk = logins.dial(host);
-                    return talk.first();
+                    exchange = sasl.dial(host);
+                    return exchange.first();
                 },
                 token -> {
                     send(token);
@@ -55,7 +55,7 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
 
     private void step(SaslStepRunner.Step<byte[]> step, Consumer<byte[]> onToken) {
         stepping = true;
-        helpers.take(
+        stepRunner.take(
                 step,
                 token -> {
                     stepping = false;
@@ -64,7 +64,7 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
                 this::fail);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // If it does not get there the connection ends, which is looked at.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write ends in channelInactive.
     private void send(byte[] token) {
         context.writeAndFlush(new AuthPacket(Status.IN_PROGRESS, token).toBytes());
     }
@@ -79,7 +79,7 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
         try {
             AuthPacket packet = stepping ? null : AuthPacket.tryRead(in);
             if (packet != null) {
-                ctx.channel().config().setAutoRead(false); // It waits for the answer, or for whoever comes next.
+                ctx.channel().config().setAutoRead(false); // Pause reading while the packet is handled.
                 onPacket(packet);
             }
         } catch (MalformedRecord e) {
@@ -89,11 +89,11 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
 
     private void onPacket(AuthPacket packet) {
         if (packet.status() == Status.ERROR) {
-            fail("it rejected this server's " + talk.mechanism() + " credentials; its log says why");
-        } else if (talk.isComplete()) {
+            fail("it rejected this server's " + exchange.mechanism() + " credentials; its log says why");
+        } else if (exchange.isComplete()) {
             finish(packet.status(), null);
         } else {
-            step(() -> talk.answer(packet.token()), token -> {
+            step(() -> exchange.answer(packet.token()), token -> {
                 if (packet.status() == Status.SUCCESS) {
                     finish(packet.status(), token);
                 } else {
@@ -105,13 +105,13 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void finish(Status status, byte[] unsent) {
-        if (status != Status.SUCCESS || unsent != null || !talk.isComplete()) {
+        if (status != Status.SUCCESS || unsent != null || !exchange.isComplete()) {
             fail("the two servers disagree on whether the exchange is complete");
         } else if (!done) {
             done = true;
             ByteBuf rest = collected.takeAll();
             opened.ready();
-            context.fireChannelRead(rest); // What came behind the login is for who was added meanwhile.
+            context.fireChannelRead(rest); // Bytes after the SASL exchange are for the newly added handlers.
             context.fireChannelReadComplete();
             context.pipeline().remove(this);
         }

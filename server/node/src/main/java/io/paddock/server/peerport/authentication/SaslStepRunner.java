@@ -26,24 +26,24 @@ public final class SaslStepRunner {
     }
 
     /**
-     * Takes a step.
+     * Runs a step on a helper thread.
      *
-     * @param taken told of its result, which may be null
-     * @param failed told why there is none, as a clause
+     * @param onResult receives the result, which may be null
+     * @param onFailure receives the reason for a failure, as a clause for a log message
      */
-    <T> void take(Step<T> step, Consumer<T> taken, Consumer<String> failed) {
+    <T> void take(Step<T> step, Consumer<T> onResult, Consumer<String> onFailure) {
         try {
             threads.execute(() -> {
                 try {
                     T result = step.take();
-                    sockets.execute(() -> taken.accept(result));
+                    sockets.execute(() -> onResult.accept(result));
                 } catch (SaslException | RuntimeException refused) {
                     String why = SaslFailure.reason(refused);
-                    sockets.execute(() -> failed.accept(why));
+                    sockets.execute(() -> onFailure.accept(why));
                 }
             });
         } catch (RejectedExecutionException closed) {
-            failed.accept("this server is shutting down");
+            onFailure.accept("this server is shutting down");
         }
     }
 }
