@@ -12,41 +12,47 @@ package io.paddock.server.peerport.election;
  */
 final class ElectionConnectionTimeout {
 
-    private static final long SILENCE_MS_MAX = 10_000;
+    private static final long TIMEOUT_MS = 10_000;
 
-    /** After so long without a sign of life it is idle. */
+    /** A connection counts as idle after this time without a message. */
     private static final long IDLE_MS = 10_000;
 
-    /** A round trip on the longest line. The second repetition of a vote comes a little later. */
-    private static final long IDLE_SILENCE_MS_MAX = 500;
+    /**
+     * The timeout of an idle connection: one round trip on a high-latency network. The second resend of a vote comes just after this
+     * timeout.
+     */
+    private static final long IDLE_TIMEOUT_MS = 500;
 
-    /** Who looks for a leader asks once a second at least. The last question of an election that has ended is mostly not answered. */
-    private static final long QUESTION_GAP_MS_MAX = 3_000;
+    /**
+     * A longer gap between two requests restarts the timeout. A looking server resends its vote at least once a second, and the last
+     * vote of a finished election usually gets no response.
+     */
+    private static final long REQUEST_GAP_MS_MAX = 3_000;
 
     private long aliveMs;
     private boolean heard;
-    private boolean waits;
-    private long askedMs;
+    private boolean awaitsResponse;
+    private long lastRequestMs;
     private long dueMs;
 
     ElectionConnectionTimeout(long connectedMs) {
         this.aliveMs = connectedMs;
     }
 
-    /** A question is asked now. */
+    /** Records that a request is sent now. Returns true if the peer has not responded within the timeout. */
     boolean isTooLongAtQuestion(long nowMs) {
-        if (!waits || nowMs - askedMs > QUESTION_GAP_MS_MAX) {
-            waits = true;
-            dueMs = nowMs + (nowMs - aliveMs >= IDLE_MS ? IDLE_SILENCE_MS_MAX : SILENCE_MS_MAX);
+        if (!awaitsResponse || nowMs - lastRequestMs > REQUEST_GAP_MS_MAX) {
+            awaitsResponse = true;
+            dueMs = nowMs + (nowMs - aliveMs >= IDLE_MS ? IDLE_TIMEOUT_MS : TIMEOUT_MS);
         }
-        askedMs = nowMs;
+        lastRequestMs = nowMs;
         return nowMs > dueMs;
     }
 
     void onHeard(long nowMs) {
         aliveMs = nowMs;
         heard = true;
-        waits = false;
+        awaitsResponse = false;
     }
 
     boolean wasHeardSince(long sinceMs) {

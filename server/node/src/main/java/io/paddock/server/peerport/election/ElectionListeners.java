@@ -30,23 +30,23 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectionListeners {
 
-    /** Operators' patterns know the lines by this name. */
+    /** Logs as {@link ElectionPort}, because operators' log patterns match that name. */
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPort.class);
 
     private static final long RETRY_MS = 1_000;
 
-    /** Attempts from one line about unknown names to the next. */
-    private static final int NAMES_TOLD_EVERY = 60;
+    /** A host name that does not resolve is logged once per this many attempts. */
+    private static final int ATTEMPTS_PER_DNS_WARNING = 60;
 
     private final PeerPortOptions options;
     private final Sockets sockets;
     private final Dialler dialler;
     private final Supplier<ServerBootstrap> acceptor;
 
-    /** Replaced, not changed, when this server moves: what was begun for another list is given up. */
+    /** The bound sockets. An address change replaces the list itself, which cancels the retries for the old list. */
     private List<Channel> bound = new ArrayList<>();
 
-    /** Where this server is to be. Whoever is still opening another place gives up. Written by the loop, and before the start. */
+    /** The addresses to listen on. An {@link #open} for other addresses gives up. Written by the event loop, or before the start. */
     private volatile List<Endpoint> wanted;
 
     private boolean closed;
@@ -58,26 +58,28 @@ final class ElectionListeners {
         this.acceptor = acceptor;
     }
 
-    /** To be called before each {@link #open}, in the order of the changes. */
+    /** Sets the addresses to listen on. Call before each {@link #open}, in the order of the changes. */
     void want(List<Endpoint> own) {
         wanted = own;
     }
 
     /**
-     * Listens there, and no longer where it has, unless another place is wanted by then. Waits until one address is had, so it is not for the loop: for ports that are in use as long as the options
-     * say, for a name that is not known yet for ever.
+     * Binds these addresses and closes the previous sockets, unless {@link #want} has set other addresses meanwhile.
+     *
+     * <p>Blocks until one address is bound, so the event loop must not call this. A port that is in use is retried as often as the
+     * options allow. A host name that does not resolve is retried without limit.
      */
     void open(List<Endpoint> own) throws IOException, InterruptedException {
-        List<Endpoint> where = options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
+        List<Endpoint> endpoints = options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
         List<Channel> fresh = new ArrayList<>();
         Map<Endpoint, IOException> missing = new LinkedHashMap<>();
         try {
             int failedBinds = 0;
-            for (int attempts = 0; own.equals(wanted) && !tryBind(where, fresh, missing); attempts++) {
+            for (int attempts = 0; own.equals(wanted) && !tryBind(endpoints, fresh, missing); attempts++) {
                 Endpoint unknown = unknownHost(missing);
                 if (unknown == null) {
                     giveUpOrWarn(missing.values().iterator().next(), failedBinds++);
-                } else if (attempts % NAMES_TOLD_EVERY == 0) {
+                } else if (attempts % ATTEMPTS_PER_DNS_WARNING == 0) {
                     LOG.warn(
                             "DNS lookup failed: the host {} of this server is unknown, so it cannot listen on {}; retrying every second. Correct server.{} or the DNS record.",
                             unknown.host(),
@@ -97,7 +99,7 @@ final class ElectionListeners {
             }
             closeAll(bound);
             bound = fresh;
-            dialler.remember(own); // For the quorum port, which only a leader binds.
+            dialler.remember(own); // Remember them for the quorum port, which only a leader binds.
             missing.forEach((endpoint, why) -> {
                 LOG.warn(
                         "Continuing without election address {}; retrying every second: {}",
@@ -108,18 +110,18 @@ final class ElectionListeners {
         });
     }
 
-    /** True if some are bound, or none is wanted. */
-    private boolean tryBind(List<Endpoint> where, List<Channel> fresh, Map<Endpoint, IOException> missing)
+    /** Returns true if at least one endpoint was bound, or if there are no endpoints. */
+    private boolean tryBind(List<Endpoint> endpoints, List<Channel> fresh, Map<Endpoint, IOException> missing)
             throws InterruptedException {
         missing.clear();
-        for (Endpoint endpoint : where) {
+        for (Endpoint endpoint : endpoints) {
             try {
                 fresh.add(bind(endpoint, addressOf(endpoint)));
             } catch (IOException e) {
                 missing.put(endpoint, e);
             }
         }
-        return !fresh.isEmpty() || where.isEmpty();
+        return !fresh.isEmpty() || endpoints.isEmpty();
     }
 
     private InetSocketAddress addressOf(Endpoint endpoint) throws UnknownHostException {
@@ -162,26 +164,27 @@ final class ElectionListeners {
         return channel;
     }
 
-    private void bindLater(Endpoint endpoint, List<Channel> beside) {
-        if (isWanted(beside)) {
-            var unused = sockets.loop().schedule(() -> bindAgain(endpoint, beside), RETRY_MS, TimeUnit.MILLISECONDS);
+    private void bindLater(Endpoint endpoint, List<Channel> generation) {
+        if (isWanted(generation)) {
+            var unused =
+                    sockets.loop().schedule(() -> bindAgain(endpoint, generation), RETRY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void bindAgain(Endpoint endpoint, List<Channel> beside) {
+    private void bindAgain(Endpoint endpoint, List<Channel> generation) {
         dialler.bindAddress(
                 endpoint,
                 options.quorumListenOnAllIps(),
-                address -> bindAgain(endpoint, address, beside),
-                why -> bindLater(endpoint, beside));
+                address -> bindAgain(endpoint, address, generation),
+                why -> bindLater(endpoint, generation));
     }
 
-    private void bindAgain(Endpoint endpoint, InetSocketAddress address, List<Channel> beside) {
-        if (!isWanted(beside)) {
+    private void bindAgain(Endpoint endpoint, InetSocketAddress address, List<Channel> generation) {
+        if (!isWanted(generation)) {
             return;
         }
-        Sockets.bind(acceptor.get(), address, cause -> bindLater(endpoint, beside), channel -> {
-            if (isWanted(beside)) {
+        Sockets.bind(acceptor.get(), address, cause -> bindLater(endpoint, generation), channel -> {
+            if (isWanted(generation)) {
                 bound.add(announced(channel));
             } else {
                 closeAll(List.of(channel));
@@ -189,9 +192,9 @@ final class ElectionListeners {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // The list stands for one place of this server.
-    private boolean isWanted(List<Channel> beside) {
-        return !closed && bound == beside;
+    @SuppressWarnings("ReferenceEquality") // Each address change creates a new list.
+    private boolean isWanted(List<Channel> generation) {
+        return !closed && bound == generation;
     }
 
     boolean isAt(InetAddress address) {
