@@ -34,13 +34,19 @@ public final class MemberNames {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
 
-    /** A resolver that gets no answer asks again after five seconds; one that does needs milliseconds. */
+    /**
+     * How long to wait for DNS before the last known addresses are used. A working lookup takes milliseconds, and a resolver retries
+     * only after 5 s.
+     */
     static final long PATIENCE_MS = 1_000;
 
-    /** Strangers can announce any name. Those that were not asked for longest are forgotten, and members are asked for again soon. */
+    /**
+     * Bounds the cache, because an unknown peer can announce any name. The least recently used name is evicted; members' names are
+     * looked up again soon.
+     */
     private static final int NAMES_MAX = 4_096;
 
-    /** How the C libraries say EAI_AGAIN and EAI_SYSTEM. Java tells nothing but their words. */
+    /** The C libraries' messages for EAI_AGAIN and EAI_SYSTEM. Java exposes only the message, not the error code. */
     private static final List<String> NO_ANSWER = List.of("temporary failure", "try again", "system error");
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberNames.class);
@@ -49,23 +55,26 @@ public final class MemberNames {
 
     private static final class Name {
         private final String host;
-        private final List<PendingLookup> questions = new ArrayList<>();
+        private final List<PendingLookup> pending = new ArrayList<>();
 
-        /** Null if the service has never known it, or has said since that it does not. */
+        /** The last resolved addresses. Null if the name has never resolved, or if DNS has since reported it as unknown. */
         private InetAddress[] last;
 
-        /** The last that it was known to have, whatever was said since. */
+        /** The last resolved addresses, even if DNS has since reported the name as unknown. */
         private InetAddress[] former = {};
 
-        /** One at a time: Java lets further ones wait for the first, and they would take all helpers. */
-        private boolean lookedUp;
+        /**
+         * True while a lookup runs. Only one runs per name: Java blocks further lookups until the first ends, so they would occupy all
+         * helper threads.
+         */
+        private boolean lookupRunning;
 
         private long lookUps;
 
-        /** The present look-up has got no answer in time. */
+        /** True if the running lookup has exceeded {@link #PATIENCE_MS}. */
         private boolean late;
 
-        /** The last that is known of the service is that it did not answer. */
+        /** True if the last lookup with a known outcome got no response from DNS. */
         private boolean unanswered;
 
         Name(String host) {
@@ -75,56 +84,59 @@ public final class MemberNames {
 
     private final ScheduledExecutorService loop;
     private final Executor helpers;
-    private final DnsResolver service;
+    private final DnsResolver resolver;
     private final Map<String, Name> names = new LinkedHashMap<>(16, 0.75f, true);
-    private BiPredicate<String, InetAddress> vouches = (host, address) -> false;
+    private BiPredicate<String, InetAddress> isStillAt = (host, address) -> false;
 
-    public MemberNames(ScheduledExecutorService loop, Executor helpers, DnsResolver service) {
+    public MemberNames(ScheduledExecutorService loop, Executor helpers, DnsResolver resolver) {
         this.loop = loop;
         this.helpers = helpers;
-        this.service = service;
+        this.resolver = resolver;
     }
 
     /** Sets the check of whether a server whose name no longer resolves is still at a former address. */
     public void trust(BiPredicate<String, InetAddress> isThere) {
-        vouches = isThere;
+        isStillAt = isThere;
     }
 
-    /** Answers on the loop and never from within this call, with at least one address or with what is wrong. */
+    /**
+     * Resolves a host name. Calls {@code found} with at least one address, or {@code failed} with the reason. The callback runs on the
+     * event loop, and never within this call.
+     */
     public void lookUp(String host, Consumer<InetAddress[]> found, Consumer<String> failed) {
         Name name = names.computeIfAbsent(host, Name::new);
         if (names.size() > NAMES_MAX) {
             names.remove(names.keySet().iterator().next());
         }
         InetAddress[] last = name.last;
-        if (name.lookedUp && name.late && last != null) {
+        if (name.lookupRunning && name.late && last != null) {
             onLoop(() -> found.accept(last));
         } else {
-            name.questions.add(new PendingLookup(found, failed));
+            name.pending.add(new PendingLookup(found, failed));
         }
-        if (!name.lookedUp) {
+        if (!name.lookupRunning) {
             begin(name);
         }
     }
 
     private void begin(Name name) {
-        name.lookedUp = true;
+        name.lookupRunning = true;
         name.late = false;
         long lookUp = ++name.lookUps;
         try {
-            helpers.execute(() -> ask(name));
+            helpers.execute(() -> resolve(name));
             if (name.last != null) {
                 var unused = loop.schedule(() -> onLate(name, lookUp), PATIENCE_MS, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException closed) {
-            onLoop(() -> answer(name, null, "this server is shutting down"));
+            onLoop(() -> complete(name, null, "this server is shutting down"));
         }
     }
 
-    /** On a helper. */
-    private void ask(Name name) {
+    /** Runs on a helper thread. */
+    private void resolve(Name name) {
         try {
-            InetAddress[] addresses = service.lookUp(name.host);
+            InetAddress[] addresses = resolver.lookUp(name.host);
             onLoop(() -> onAnswer(name, addresses));
         } catch (UnknownHostException e) {
             onLoop(() -> onFailure(name, String.valueOf(e.getMessage())));
@@ -132,20 +144,20 @@ public final class MemberNames {
     }
 
     private void onLate(Name name, long lookUp) {
-        if (name.lookedUp && name.lookUps == lookUp) {
+        if (name.lookupRunning && name.lookUps == lookUp) {
             name.late = true;
             onUnanswered(name, "no answer within " + PATIENCE_MS + " ms");
         }
     }
 
     private void onFailure(Name name, String message) {
-        name.lookedUp = false;
+        name.lookupRunning = false;
         String reason = message.substring(message.startsWith(name.host) ? name.host.length() : 0)
                 .toLowerCase(Locale.ROOT);
         if (reason.isEmpty()) {
-            // Java repeats a failure for a second, with the name alone. It may be one that somebody else has met, and
-            // so teaches nothing.
-            answer(name, name.unanswered ? name.last : null, unknown(name));
+            // Java caches a failure for 1 s, and then reports only the name. The failed lookup may have come from other
+            // code, so its cause is unknown.
+            complete(name, name.unanswered ? name.last : null, unknown(name));
         } else if (NO_ANSWER.stream().anyMatch(reason::contains)) {
             onUnanswered(name, message);
         } else {
@@ -166,30 +178,30 @@ public final class MemberNames {
                     name.last[0].getHostAddress());
         }
         name.unanswered = true;
-        answer(name, name.last, unknown(name));
+        complete(name, name.last, unknown(name));
     }
 
     private void onAnswer(Name name, InetAddress[] addresses) {
-        name.lookedUp = false;
+        name.lookupRunning = false;
         name.unanswered = false;
         name.last = addresses;
         name.former = addresses == null ? name.former : addresses;
-        answer(name, name.last, unknown(name));
+        complete(name, name.last, unknown(name));
     }
 
-    private void answer(Name name, InetAddress[] told, String otherwise) {
-        InetAddress[] addresses = told != null
-                ? told
+    private void complete(Name name, InetAddress[] resolved, String failure) {
+        InetAddress[] addresses = resolved != null
+                ? resolved
                 : Arrays.stream(name.former)
-                        .filter(address -> vouches.test(name.host, address))
+                        .filter(address -> isStillAt.test(name.host, address))
                         .toArray(InetAddress[]::new);
-        List<PendingLookup> asked = List.copyOf(name.questions);
-        name.questions.clear();
-        for (PendingLookup question : asked) {
+        List<PendingLookup> waiting = List.copyOf(name.pending);
+        name.pending.clear();
+        for (PendingLookup lookup : waiting) {
             if (addresses.length > 0) {
-                question.found().accept(addresses);
+                lookup.found().accept(addresses);
             } else {
-                question.failed().accept(otherwise);
+                lookup.failed().accept(failure);
             }
         }
     }
