@@ -6,11 +6,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /**
- * The thread pools that transfer snapshots and old transactions between connections and the disk. A transfer waits if
- * no thread is free. Any thread.
+ * The thread pools that transfer snapshots and old transactions between connections and the disk. A transfer waits if no thread is
+ * free. Thread-safe.
  *
- * <p>There can be hundreds of observers, on slow networks. So voters never queue behind observers, and an observer that
- * needs only a part of the log never queues behind observers that need a snapshot.
+ * <p>There can be hundreds of observers, on slow networks. So voters never queue behind observers, and an observer that needs only a
+ * part of the log never queues behind observers that need a snapshot.
  */
 public final class CatchUpHelpers {
 
@@ -29,19 +29,19 @@ public final class CatchUpHelpers {
     private static final int VOTER_THREADS = 8;
     private static final int SEARCHES_MAX = 8;
 
-    // Until the configuration says otherwise: the defaults of release 3.9.
+    // ZooKeeper 3.9's defaults, which apply until the configured limits are set.
     private static final int OBSERVER_TREES = 10;
     private static final int OBSERVER_LOGS = 100;
 
-    private final ThreadPoolExecutor ofVoters = HelperThreads.pool(NAME, VOTER_THREADS);
+    private final ThreadPoolExecutor voterPool = HelperThreads.pool(NAME, VOTER_THREADS);
     private final ThreadPoolExecutor observerLogs = HelperThreads.pool(NAME, OBSERVER_LOGS);
     private final ThreadPoolExecutor observerTrees = HelperThreads.pool(NAME, OBSERVER_TREES);
 
-    private final Lane voters = new Lane(ofVoters, new Semaphore(VOTER_THREADS), Runnable::run);
+    private final Lane voters = new Lane(voterPool, new Semaphore(VOTER_THREADS), Runnable::run);
     private final Lane observers = new Lane(observerLogs, new Semaphore(SEARCHES_MAX, true), observerTrees);
     private final long sendersMax;
 
-    /** The limit applies to the chunks in flight to observers, in each of the two pools. */
+    /** @param observerBytesMax limits the bytes in flight to observers, separately for each of their two pools */
     public CatchUpHelpers(long observerBytesMax) {
         sendersMax = Math.max(1, observerBytesMax / SnapshotSending.BYTES_UNDER_WAY_MAX);
         limitObservers(OBSERVER_TREES, OBSERVER_LOGS);
@@ -52,7 +52,7 @@ public final class CatchUpHelpers {
     }
 
     ThreadPoolExecutor receiving() {
-        return ofVoters;
+        return voterPool;
     }
 
     public void limitObservers(int treesMax, int logsMax) {
@@ -61,7 +61,7 @@ public final class CatchUpHelpers {
     }
 
     public void close() {
-        ofVoters.shutdownNow();
+        voterPool.shutdownNow();
         observerLogs.shutdownNow();
         observerTrees.shutdownNow();
     }

@@ -3,8 +3,8 @@ package io.paddock.server.peerport.quorum;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * The long packets that one connection has queued. The longest does not count toward the connection's limit. Otherwise
- * one request could close the connection, and would do so again after each reconnect. Thread-safe.
+ * Tracks the long packets that one connection has queued. The longest packet does not count toward the connection's queue limit.
+ * Otherwise one request could close the connection, and would do so again after each reconnect. Thread-safe.
  */
 final class LongPackets {
 
@@ -20,7 +20,7 @@ final class LongPackets {
         return packet.data() != null && packet.data().length > USUAL_BYTES_MAX;
     }
 
-    /** The size of the longest packet since the link last had no long packet. */
+    /** Returns the size of the longest packet that was queued since the queue last held no long packet. */
     long longestBytes() {
         return longestBytes;
     }
