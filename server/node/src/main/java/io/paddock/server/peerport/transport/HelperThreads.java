@@ -24,7 +24,7 @@ public final class HelperThreads {
         return pool;
     }
 
-    /** With a queue that is never full only the core size counts, which may at no time be above the maximum. */
+    /** Sets the number of threads. With an unbounded queue only the core size matters, but it must never exceed the maximum size. */
     public static void resize(ThreadPoolExecutor pool, int threads) {
         pool.setMaximumPoolSize(Math.max(threads, pool.getMaximumPoolSize()));
         pool.setCorePoolSize(threads);

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The current and the proposed members, with their addresses. This server must be able to reach both. Accessed only by
- * the thread of the ports.
+ * The current and the proposed members, with their addresses. This server must be able to reach both. Accessed only by the thread that
+ * drives the peer ports.
  */
 public final class KnownMembers {
 
     private final long self;
     private TreeMap<Long, Peer> peers = new TreeMap<>();
-    /** Where this server is. It listens there also when the ensemble has left it out. */
+    /** This server's own addresses. It keeps listening on them even after it was removed from the ensemble. */
     private Peer own;
 
     public KnownMembers(long self, Ensemble members) {
@@ -31,7 +31,10 @@ public final class KnownMembers {
         own = own == null ? line : keepingWildcards(line);
     }
 
-    /** A socket on the wildcard address also serves the host that the new line names, and would prevent binding that host. */
+    /**
+     * Keeps the wildcard addresses that this server has bound. Such a socket also serves the host in the new line, and would prevent
+     * binding that host.
+     */
     private Peer keepingWildcards(Peer line) {
         List<Peer.Address> addresses = line.addresses().stream()
                 .map(next -> own.addresses().stream()
@@ -52,7 +55,7 @@ public final class KnownMembers {
         return peers.containsKey(sid);
     }
 
-    /** Null if there is no such member. */
+    /** Returns null if there is no such member. */
     public Peer peer(long sid) {
         return peers.get(sid);
     }

@@ -19,19 +19,19 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
 
     private static final String PEER = "peer";
 
-    /** Before the handlers of the protocol are there. */
-    void accept(Channel channel, RejectedConnectionLog complaints) {
+    /** Adds the TLS handlers to an accepted connection. Call before the protocol's handlers are added. */
+    void accept(Channel channel, RejectedConnectionLog rejections) {
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         if (remote == null) {
-            return; // It has left; the handler that comes sees that too.
+            return; // The peer has disconnected; the next handler detects that too.
         }
         channel.pipeline()
                 .addLast(
                         plainToo ? new TlsDetector(() -> tls.serverHandler(remote)) : tls.serverHandler(remote),
-                        new TlsGuard(PEER, why -> complaints.closing(remote, why)));
+                        new TlsGuard(PEER, why -> rejections.closing(remote, why)));
     }
 
-    /** Encrypts a connection that was made to that host; then tells on its loop. */
+    /** Starts TLS on an outgoing connection to this host. Calls {@code ready} or {@code failed} on the connection's event loop. */
     void dialled(Channel channel, String host, int port, Runnable ready, Consumer<String> failed) {
         String refusal = tls.refusal();
         if (refusal != null) {
@@ -39,17 +39,17 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
             return;
         }
         SslHandler handler = tls.clientHandler(host, port);
-        TlsGuard untilThen = new TlsGuard(PEER, why -> {}); // The future says it, too.
+        TlsGuard handshakeGuard = new TlsGuard(PEER, why -> {}); // The handshake future reports the failure.
         handler.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
-                channel.config().setAutoRead(false); // The protocol is not there yet, and the other side waits for it.
-                channel.pipeline().replace(untilThen, null, new TlsGuard(PEER));
+                channel.config().setAutoRead(false); // Reading resumes once the protocol's handlers are added.
+                channel.pipeline().replace(handshakeGuard, null, new TlsGuard(PEER));
                 ready.run();
             } else {
                 failed.accept(TlsFailure.explanation(done.cause(), PEER));
             }
         });
-        channel.pipeline().addLast(handler, untilThen);
+        channel.pipeline().addLast(handler, handshakeGuard);
         channel.config().setAutoRead(true);
     }
 }

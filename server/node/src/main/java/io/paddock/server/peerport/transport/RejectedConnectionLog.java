@@ -26,7 +26,7 @@ public final class RejectedConnectionLog {
     /** Oldest first. */
     private final Map<InetAddress, LogLimiter> byAddress = new LinkedHashMap<>();
 
-    /** Takes the port's name for the log lines. */
+    /** @param port the port's name for the log */
     public RejectedConnectionLog(String port) {
         this(port, System::nanoTime);
     }
