@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server process: reads the configuration, runs a {@link PaddockServer} until somebody ends it, and tells the parent
- * by its exit code what happened (operations, section 8).
+ * The server process. It reads the configuration, runs a {@link PaddockServer} until the process is stopped, and reports the outcome
+ * in its exit code (operations, section 8).
  */
 public final class Main {
 
@@ -47,7 +47,7 @@ public final class Main {
     private static final JsonLog JSON_LOG;
 
     static {
-        DnsCacheTtl.shorten(); // Before the log, which may look up the name of this machine.
+        DnsCacheTtl.shorten(); // Before logging starts, which may look up this machine's name.
         JSON_LOG =
                 LOG_FORMAT == LogFormat.JSON && isLogback() ? JsonLog.install(LoggerFactory.getILoggerFactory()) : null;
         LOG_QUEUES = isLogback()
@@ -64,8 +64,8 @@ public final class Main {
     static final String USAGE = "Usage: QuorumPeerMain configfile | --embedded dataDir";
 
     /**
-     * A file that exists; a server that serves writes its client port into it. {@code zkServer.sh start} waits for that,
-     * whatever the log is configured to do.
+     * The system property that names an existing file, into which a started server writes its client port. {@code zkServer.sh start}
+     * waits for that, so it does not depend on the logging configuration.
      */
     public static final String START_REPORT = "paddock.start.report";
 
@@ -82,7 +82,7 @@ public final class Main {
         exitWith(run(args));
     }
 
-    /** As {@link #main}, with the arguments of ZooKeeper's standalone server: see {@link StandaloneArguments}. */
+    /** Like {@link #main}, but with the arguments of ZooKeeper's standalone server. See {@link StandaloneArguments}. */
     public static void standalone(String[] args) {
         begin();
         exitWith(args.length == 1 ? run(args) : runWithoutFile(args));
@@ -103,12 +103,12 @@ public final class Main {
             return run(StandaloneArguments.read(args, System.getProperties()));
         } catch (IllegalArgumentException e) {
             LOG.error("Invalid arguments, exiting abnormally: {}", e.getMessage());
-            complain(StandaloneArguments.USAGE);
+            printError(StandaloneArguments.USAGE);
             return ExitCode.INVALID_INVOCATION;
         }
     }
 
-    /** Null if the server runs. */
+    /** Returns the exit code, or null if the server is running. */
     private static ExitCode run(String[] args) {
         String errorFile = System.getProperty(StartErrors.PROPERTY);
         if (errorFile != null && isLogback()) {
@@ -124,7 +124,7 @@ public final class Main {
         } else if (args.length > 1 && StandaloneArguments.isNumber(args[0])) {
             return runWithoutFile(args); // ZooKeeper's QuorumPeerMain passes these to its standalone server.
         } else {
-            complain(USAGE);
+            printError(USAGE);
             return ExitCode.INVALID_INVOCATION;
         }
         return run(result);
@@ -133,7 +133,7 @@ public final class Main {
     private static ExitCode run(ConfigResult result) {
         String refusal = LogFormat.refusal(LogFormat.setting(), isLogback());
         if (refusal != null) {
-            complain(refusal);
+            printError(refusal);
             return ExitCode.INVALID_INVOCATION;
         }
         if (result instanceof ConfigResult.Accepted accepted
@@ -144,14 +144,14 @@ public final class Main {
         logProblems(result.problems());
         if (result instanceof ConfigResult.Refused refused) {
             if (refused.exitCode() == ExitCode.INVALID_INVOCATION) {
-                complain("Invalid config, exiting abnormally");
+                printError("Invalid config, exiting abnormally");
             }
             return refused.exitCode();
         }
         return start(((ConfigResult.Accepted) result).config());
     }
 
-    /** The network library loads while this thread reads the configuration and the database. */
+    /** Loads Netty in the background, while this thread reads the configuration and the database. */
     private static void prepareNetwork() {
         NettySettings.apply();
         Thread thread = new Thread(ClientPort::prepare, "paddock-prepare");
@@ -159,7 +159,7 @@ public final class Main {
         thread.start();
     }
 
-    private static void complain(String line) {
+    private static void printError(String line) {
         if (JSON_LOG == null) {
             System.err.println(line);
         } else {
@@ -201,15 +201,15 @@ public final class Main {
             server.start();
         } catch (UnavailableScheme | AuthSetupFailure e) {
             LOG.error("{}", e.getMessage());
-            complain(USAGE);
+            printError(USAGE);
             return ExitCode.INVALID_INVOCATION;
         } catch (InvalidPolicy | InvalidSecrets e) {
             LOG.error("{}", e.getMessage());
-            complain("Invalid config, exiting abnormally");
+            printError("Invalid config, exiting abnormally");
             return ExitCode.INVALID_INVOCATION;
         } catch (UnusableDirectory e) {
             LOG.error("{}", e.getMessage());
-            complain("Unable to access datadir, exiting abnormally");
+            printError("Unable to access datadir, exiting abnormally");
             return ExitCode.UNABLE_TO_ACCESS_DATADIR;
         } catch (DamagedData | StorageFailure e) {
             LOG.error("{}", e.getMessage());
@@ -220,8 +220,8 @@ public final class Main {
         }
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "paddock-shutdown"));
-        } catch (IllegalStateException endsAlready) {
-            // Nobody was served yet, so there is nothing to end in order. What is on disk is as after any end.
+        } catch (IllegalStateException shuttingDown) {
+            // No client was served yet, so no graceful stop is needed. The files are as consistent as after a crash.
             LOG.info("Shutdown was requested during startup");
             return null;
         }
@@ -257,7 +257,10 @@ public final class Main {
         }
     }
 
-    /** Nothing is acknowledged any more. The process ends at once: a supervisor starts it again from what is on disk. */
+    /**
+     * Halts the process at once, so that a supervisor can restart it from the data on disk. The server has already stopped
+     * acknowledging writes.
+     */
     private static void onFatal(String thread, Throwable cause) {
         try {
             if (cause instanceof StorageFailure failure) {
@@ -272,7 +275,7 @@ public final class Main {
         }
     }
 
-    /** @param code null if the server runs */
+    /** @param code null if the server is running */
     private static void exitWith(ExitCode code) {
         if (code == null) {
             return;

@@ -54,7 +54,7 @@ public final class PaddockServer {
     private final Machine machine;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final Metrics metrics;
-    /** Of the thread that fails first. */
+    /** Written only by the first thread that fails. */
     private final Counters failureCounters;
 
     private final AuditLog audit;
@@ -62,7 +62,7 @@ public final class PaddockServer {
     private final HealthPorts healthPorts;
     private final long startedNanos = System.nanoTime();
 
-    // What there is of it, in the order in which it comes when the server starts.
+    // The components, in the order in which start() creates them. Each is null until then.
     private Access access;
     private ServerPolicy policy;
     private ServerTls tls;
@@ -78,12 +78,15 @@ public final class PaddockServer {
 
     private Runnable onModeChanged = () -> {};
 
-    /** @param onFatal told when the server cannot go on; the server has stopped acknowledging by then */
+    /** @param onFatal called after a fatal error, when the server has already stopped acknowledging writes */
     public PaddockServer(ServerConfig config, FatalHandler onFatal) {
         this(config, onFatal, Machine.real());
     }
 
-    /** @param disk where logs and snapshots are; directories and their lock are always those of the machine */
+    /**
+     * @param disk stores the logs and snapshots; unless {@link Disk#isPrivate} is true, the directories and their lock are on the real
+     *     file system
+     */
     public PaddockServer(ServerConfig config, FatalHandler onFatal, Disk disk) {
         this(config, onFatal, Machine.with(disk));
     }
@@ -102,8 +105,10 @@ public final class PaddockServer {
     }
 
     /**
-     * Loads the database and serves. Throws what the storage room says about a directory or a database that cannot be
-     * used, {@link UnavailableScheme}, {@link AuthSetupFailure}, and {@link IOException} if a port cannot be bound; then nothing is left running.
+     * Loads the database and starts serving. A failed start leaves nothing running.
+     *
+     * <p>Throws the {@code storage} package's exceptions for an unusable directory or database, {@link UnavailableScheme} or
+     * {@link AuthSetupFailure} for an unusable authentication setup, and {@link IOException} if a port cannot be bound.
      */
     public void start() throws IOException {
         try {
@@ -136,18 +141,18 @@ public final class PaddockServer {
         database = new Database(config, machine.disk(), metrics);
         RecoveredState recovered = database.load();
         MemoryBudget memory = JvmMemory.budget(CoreSettings.ioThreads(config));
-        TreeReadWriteLock gate = new TreeReadWriteLock();
+        TreeReadWriteLock treeLock = new TreeReadWriteLock();
         Counters replicaCounters = metrics.newCounters();
         peerLoop = RunMode.peerLoop(config);
         int tickMs = config.sessions().tickMs();
         long tickIntervalMs = ReplicaDriver.tickIntervalMs(tickMs, peerLoop != null);
-        replicaThread =
-                new ReplicaThread(tickMs, tickIntervalMs, machine.clock(), gate, replicaCounters, this::fail, peerLoop);
+        replicaThread = new ReplicaThread(
+                tickMs, tickIntervalMs, machine.clock(), treeLock, replicaCounters, this::fail, peerLoop);
         database.prepare(recovered, replicaThread, this::fail);
         journal = new SessionJournal(config, machine, replicaThread, tickIntervalMs, metrics);
         journal.start();
         clients = new ClientService(
-                config, memory, access, policy, tls, replicaThread, gate, journal, metrics, machine, this::fail);
+                config, memory, access, policy, tls, replicaThread, treeLock, journal, metrics, machine, this::fail);
         parts = new ServerParts(
                 config, memory, machine, tls, replicaThread, peerLoop, database, clients, journal, metrics, this::fail);
         LargestSubtrees subtrees = new LargestSubtrees(replicaThread, memory);
@@ -173,17 +178,17 @@ public final class PaddockServer {
         });
     }
 
-    /** Where clients connect; null if no port is configured, and before the start. */
+    /** Returns the address of the client port, or null if none is configured or the server has not started. */
     public InetSocketAddress clientAddress() {
         return clients == null ? null : clients.address();
     }
 
-    /** After the start: see {@link Monitoring#consoleUrl}. */
+    /** See {@link Monitoring#consoleUrl}. Call after the start. */
     CompletableFuture<String> consoleUrl() {
         return monitoring.consoleUrl();
     }
 
-    /** What this server is to its clients now. */
+    /** Returns the mode in which this server currently serves clients. */
     public Mode mode() {
         return monitoring == null ? Mode.NOT_SERVING : monitoring.mode();
     }
@@ -193,14 +198,14 @@ public final class PaddockServer {
         onModeChanged = action;
     }
 
-    /** What it is made of, for tests that reach into it; null before the start. */
+    /** Returns the server's components, for tests. Null before the start. */
     public ServerParts parts() {
         return parts;
     }
 
     /**
-     * Ends the server in order. A server in a quorum first passes on its leadership and closes its client connections gradually. Then nothing new is
-     * taken, what was taken is made durable and answered, and all closes.
+     * Stops the server gracefully. A server in a quorum first transfers its leadership and closes its client connections gradually. It
+     * then stops accepting requests, makes the accepted writes durable, responds to them, and closes everything.
      */
     public void stop() throws InterruptedException {
         audit.server("serverStop", AuditLog.Result.INVOKED);
@@ -215,7 +220,7 @@ public final class PaddockServer {
         }
     }
 
-    /** Ends the server without waiting for anything that is under way: nobody is told of it. What the disk has, it keeps. */
+    /** Stops the server without completing or responding to the requests in flight. Data that is already on disk is kept. */
     public void halt() throws InterruptedException {
         failed.set(true);
         end();
@@ -231,7 +236,7 @@ public final class PaddockServer {
         }
     }
 
-    /** Whatever there is of it. */
+    /** Stops the components that exist. After a failed start, some are null. */
     private void endParts() throws InterruptedException {
         if (policy != null) {
             policy.close();
@@ -253,7 +258,7 @@ public final class PaddockServer {
             runMode.leave();
         }
         if (clients != null) {
-            clients.close(); // All that was committed is answered: clients need not wait for the files.
+            clients.close(); // All committed writes have their responses; clients need not wait for the disk.
         }
         if (runMode != null) {
             runMode.stop();
@@ -289,7 +294,7 @@ public final class PaddockServer {
     }
 
     private void abandon() {
-        boolean interrupted = Thread.interrupted(); // That may be why it did not start; its end has to be waited for.
+        boolean interrupted = Thread.interrupted(); // Clear the flag, because the stop must be awaited.
         try {
             end();
         } catch (InterruptedException e) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * A configuration on the command line, as ZooKeeper's standalone server takes it: {@code port datadir [ticktime]
- * [maxcnxns]} (operations, section 1.3). Unlike in a file, connections of one address have no limit unless one is given.
+ * Parses a configuration from the command line, in the form of ZooKeeper's standalone server:
+ * {@code port datadir [ticktime] [maxcnxns]} (operations, section 1.3). Unlike with a configuration file, the connections per address
+ * are unlimited by default.
  */
 final class StandaloneArguments {
 
@@ -18,7 +19,7 @@ final class StandaloneArguments {
 
     private StandaloneArguments() {}
 
-    /** Throws {@link IllegalArgumentException} with a sentence if they are too many, too few, or no numbers. */
+    /** Throws {@link IllegalArgumentException} if there are too many or too few arguments, or if a numeric argument is not a number. */
     static ConfigResult read(String[] args, Properties systemProperties) {
         if (args.length < 2 || args.length > KEYS.size()) {
             throw new IllegalArgumentException(args.length + " arguments were given, expected 1 to " + KEYS.size());

@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.ILoggerFactory;
 
 /**
- * Applies what a {@code logback.xml} sets for ZooKeeper's packages to the Paddock packages that do the same job: level, appenders
+ * Applies the settings in {@code logback.xml} for ZooKeeper's packages to the Paddock packages that do the same job: level, appenders
  * and additivity. A setting for a Paddock package, or for one of its parents, takes precedence.
  *
  * <p>Only the server process installs this. An application that embeds a server owns its logging.
