@@ -3,11 +3,12 @@ package io.paddock.server.runtime.audit;
 import java.util.Locale;
 
 /**
- * One line of the audit log. Everything but the operation and the result may be null and is left out then.
+ * One line of the audit log. Every field except the operation and the result may be null, and is then omitted.
  *
- * @param user names of all identities of a client, with commas; for what the server does by itself, who runs it
- * @param ip of the client
- * @param nodeType create mode in lower case
+ * @param user the names of all the client's identities, separated by commas; for the server's own actions, the user that runs the
+ *     server
+ * @param ip the client's address
+ * @param nodeType the create mode in lower case
  */
 record AuditEvent(
         Long session,
@@ -41,7 +42,7 @@ record AuditEvent(
         }
     }
 
-    /** Paths and ids are what a client sent: they must not begin a line or a field of their own. */
+    /** Escapes control characters. Paths and ids come from clients, which must not be able to forge a line or a field. */
     private static void appendEscaped(StringBuilder line, String value) {
         int from = 0;
         for (int at = 0; at < value.length(); at++) {

@@ -6,15 +6,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where audit events go: one line each, {@code key=value} between tabs (operations, section 13.3). The logger keeps the
- * name that logging configurations of ZooKeeper route. Any thread.
+ * Writes audit events, one per line, as tab-separated {@code key=value} pairs (operations, section 13.3). The logger has ZooKeeper's
+ * name, so that existing logging configurations keep working. Thread-safe.
  */
 public final class AuditLog {
 
-    /** How an event ended. */
+    /** The outcome of an audited operation. */
     public enum Result {
         SUCCESS,
-        /** Asked for; the end is not known. */
+        /** The operation has started, and its outcome is not known yet. */
         INVOKED,
         FAILURE
     }
@@ -24,7 +24,7 @@ public final class AuditLog {
     private final boolean enabled;
     private final String serverUser = System.getProperty("user.name");
 
-    /** Null unless it is on, and Logback is the log: a server inside an application may have none of its classes. */
+    /** Null unless auditing is enabled and the logging library is Logback. An embedded server may run without Logback's classes. */
     private final LogbackBatches batches;
 
     public AuditLog(boolean enabled) {
@@ -40,7 +40,7 @@ public final class AuditLog {
         return enabled;
     }
 
-    /** Who answers for what the server does by itself. */
+    /** Returns the user that is logged for the server's own actions. */
     String serverUser() {
         return serverUser;
     }

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What clients did, as events of the audit log (server semantics, section 15). They are noted behind the gate, where no
- * log is written, and written before the client loops are woken for the answers.
+ * Turns the clients' writes into audit events (server semantics, section 15). The events are collected under the tree lock, where
+ * logging is not allowed. They are written before the client event loops are woken to send the responses.
  *
  * <p>Owned by the replica thread.
  */
@@ -35,7 +35,7 @@ public final class AuditTrail {
     private final AuditLog log;
     private final Function<AuthId, String> userName;
     private final Set<String> customSchemes;
-    private final List<AuditEvent> noted = new ArrayList<>();
+    private final List<AuditEvent> pending = new ArrayList<>();
 
     public AuditTrail(AuditLog log, Function<AuthId, String> userName, Set<String> customSchemes) {
         this.log = log;
@@ -50,13 +50,13 @@ public final class AuditTrail {
         if (request.type() == OpCode.MULTI) {
             multi(request, outcome);
         } else {
-            note(request, request.type(), request.body(), outcome);
+            collect(request, request.type(), request.body(), outcome);
         }
     }
 
     public void ephemeralDeleted(long sessionId, Path path) {
         if (log.isEnabled()) {
-            noted.add(new AuditEvent(
+            pending.add(new AuditEvent(
                     sessionId,
                     log.serverUser(),
                     null,
@@ -68,31 +68,30 @@ public final class AuditTrail {
         }
     }
 
-    /** Not behind the gate. */
+    /** Writes the collected events. Do not call this while holding the tree lock. */
     public void write() {
-        if (!noted.isEmpty()) {
-            log.writeAll(noted);
-            noted.clear();
+        if (!pending.isEmpty()) {
+            log.writeAll(pending);
+            pending.clear();
         }
     }
 
-    /** One that failed is one event, one that succeeded is those of its parts. */
+    /** A failed multi produces one event. A successful multi produces one event per operation. */
     private void multi(WriteRequest request, Outcome outcome) {
         List<Outcome> parts = outcome.parts();
         boolean done = parts != null && parts.stream().allMatch(part -> part.err() == 0);
         if (!done || !(request.body() instanceof Multi multi)) {
-            noted.add(event(request, OpCode.MULTI, null, null, null, AuditLog.Result.FAILURE));
+            pending.add(event(request, OpCode.MULTI, null, null, null, AuditLog.Result.FAILURE));
             return;
         }
         for (int i = 0; i < parts.size(); i++) {
             ClientRequest part = multi.ops().get(i);
-            note(request, part.op(), part, parts.get(i));
+            collect(request, part.op(), part, parts.get(i));
         }
     }
 
-    private void note(WriteRequest request, OpCode operation, ClientRequest body, Outcome outcome) {
-        if (operation.auditName() == null
-                || outcome.type() == OpCode.CHECK) { // One of Keeper's writes may change nothing.
+    private void collect(WriteRequest request, OpCode operation, ClientRequest body, Outcome outcome) {
+        if (operation.auditName() == null || outcome.type() == OpCode.CHECK) { // Some of Keeper's writes can be no-ops.
             return;
         }
         boolean done = outcome.err() == 0;
@@ -100,7 +99,7 @@ public final class AuditTrail {
         String node = node(body, outcome);
         String nodeType = body instanceof Create create ? nodeType(create) : null;
         String acl = body instanceof SetAcl set ? text(set.acl()) : null;
-        noted.add(event(request, operation, node, nodeType, acl, result));
+        pending.add(event(request, operation, node, nodeType, acl, result));
     }
 
     private AuditEvent event(
@@ -109,13 +108,13 @@ public final class AuditTrail {
                 request.sessionId(), users(request), ip(request), operation.auditName(), node, nodeType, acl, result);
     }
 
-    /** Null if the request does not say, or could not be read. */
+    /** Returns the path to log, or null if the request has no path or could not be parsed. */
     private static String node(ClientRequest body, Outcome outcome) {
         if (body instanceof Reconfig && outcome.err() == 0) {
             return CONFIG_NODE;
         }
-        Path asked = body == null ? null : body.path();
-        Path path = outcome.path() != null ? outcome.path() : asked;
+        Path requested = body == null ? null : body.path();
+        Path path = outcome.path() != null ? outcome.path() : requested;
         return path == null ? null : path.toString();
     }
 
@@ -124,7 +123,7 @@ public final class AuditTrail {
         return mode == null ? null : mode.name().toLowerCase(Locale.ROOT);
     }
 
-    /** As requested, without a separator between entries; hashes of passwords are left out. */
+    /** Formats the ACL as the client sent it, without separators between the entries and without password hashes. */
     private String text(List<Acl> acl) {
         if (acl == null) {
             return null;
@@ -132,7 +131,7 @@ public final class AuditTrail {
         StringBuilder text = new StringBuilder();
         for (Acl entry : acl) {
             AuthId id = entry.id();
-            text.append(id.scheme()).append(':').append(shown(id)).append(':');
+            text.append(id.scheme()).append(':').append(redactedId(id)).append(':');
             letter(text, entry, Acl.CREATE, 'c');
             letter(text, entry, Acl.DELETE, 'd');
             letter(text, entry, Acl.READ, 'r');
@@ -143,10 +142,10 @@ public final class AuditTrail {
     }
 
     /**
-     * The server ignores the id of the scheme {@code auth}, but many users write {@code user:password} there. A rejected entry is
-     * logged too: it may have a bare password as its id, or a misspelt scheme.
+     * Returns the id without any secret. The server ignores the id of the scheme {@code auth}, but many users write
+     * {@code user:password} there. A rejected entry is logged too: it may have a bare password as its id, or a misspelt scheme.
      */
-    private String shown(AuthId id) {
+    private String redactedId(AuthId id) {
         String scheme = String.valueOf(id.scheme());
         if (id.id() == null
                 || id.id().isEmpty()
@@ -156,7 +155,7 @@ public final class AuditTrail {
         }
         boolean hasUser = (DIGEST_SCHEME.equals(scheme) || AUTH_SCHEME.equals(scheme))
                 && id.id().contains(":");
-        // The name is the whole id unless the scheme is digest and enabled.
+        // userName returns the whole id unless the scheme is digest and enabled, so remove the password here.
         return hasUser ? userName.apply(id).split(":", 2)[0] + ":x" : "x";
     }
 
@@ -166,7 +165,7 @@ public final class AuditTrail {
         }
     }
 
-    /** The latest identity first: a name says more than the address, which every client has. */
+    /** Returns the names of the client's identities, newest first. The address comes last, because it is the least informative. */
     private String users(WriteRequest request) {
         StringBuilder users = new StringBuilder();
         List<AuthId> identities = request.identities();

@@ -19,24 +19,24 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Passes the audit events of a step to Logback's appenders in a batch. Logged singly, each event would cost a stack
- * walk to find its caller and a system call, which is four times the cost of the audited write. The operator's levels,
- * filters, patterns and files still apply. All lines are written or queued when the call returns.
+ * Passes the audit events of a step to Logback's appenders in a batch. Logged singly, each event would cost a stack walk to find its
+ * caller and a system call, which is four times the cost of the audited write. The operator's levels, filters, patterns and files
+ * still apply. All lines are written or queued when the call returns.
  *
- * <p>Loaded only if Logback is the logging backend. Any thread.
+ * <p>Loaded only if Logback is the logging backend. Thread-safe.
  */
 final class LogbackBatches {
 
-    /** Events that are in memory as lines at a time. */
+    /** The maximum number of events that are held in memory as formatted lines. */
     private static final int EVENTS_MAX = 256;
 
     private final Logger logger;
     private final StackTraceElement[] caller;
 
-    /** The logger and those above it. Logback never forgets one. */
+    /** The logger and its ancestors. They can be cached, because Logback never discards a logger. */
     private final List<Logger> lineage = new ArrayList<>();
 
-    /** @param caller whom each line names */
+    /** @param caller the source location that each line reports */
     LogbackBatches(org.slf4j.Logger logger, StackTraceElement caller) {
         this.logger = (Logger) logger;
         this.caller = new StackTraceElement[] {caller};
@@ -47,7 +47,7 @@ final class LogbackBatches {
         lineage.add(this.logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME));
     }
 
-    /** Whether the Logback of this process has what is used here: that of an application may be an old one. */
+    /** Returns true if this process's Logback has the methods that this class needs. An embedding application may use an old version. */
     static boolean isPossible() {
         try {
             Encoder.class.getMethod("encode", Object.class);
@@ -58,7 +58,7 @@ final class LogbackBatches {
         }
     }
 
-    /** False, with nothing written, if filters of the whole log want to see each call. */
+    /** Returns false, and writes nothing, if turbo filters are configured, because they must see each logging call. */
     boolean tryWrite(List<AuditEvent> events) {
         if (!logger.getLoggerContext().getTurboFilterList().isEmpty()) {
             return false;
@@ -106,7 +106,10 @@ final class LogbackBatches {
         }
     }
 
-    /** The console makes a system call of each write, whatever its appender wants. It does not mix those of two threads. */
+    /**
+     * Writes all lines at once, because the console makes a system call for each write regardless of the appender's settings. Writes
+     * of different threads are not interleaved.
+     */
     private static void appendAsOne(List<ILoggingEvent> events, ConsoleAppender<ILoggingEvent> console) {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         for (ILoggingEvent event : events) {
@@ -114,14 +117,14 @@ final class LogbackBatches {
                 if (console.getFilterChainDecision(event) != FilterReply.DENY) {
                     lines.writeBytes(console.getEncoder().encode(event));
                 }
-            } catch (RuntimeException failed) { // As by the appender: the log never ends a server.
-                tellFailed(console, failed);
+            } catch (RuntimeException failed) { // As in Logback's appenders, a logging failure is never fatal.
+                reportFailure(console, failed);
             }
         }
         writeAndFlush(lines, console);
     }
 
-    /** Through the appender, which may roll its file over between two lines. */
+    /** Writes each event through the appender, because the appender may roll its file between two lines. */
     private static void appendAndFlushOnce(List<ILoggingEvent> events, FileAppender<ILoggingEvent> file) {
         synchronized (file) { // Servers of one process share their appenders.
             if (!file.isImmediateFlush()) {
@@ -141,16 +144,16 @@ final class LogbackBatches {
     private static void writeAndFlush(ByteArrayOutputStream lines, OutputStreamAppender<ILoggingEvent> appender) {
         OutputStream out = appender.getOutputStream();
         try {
-            if (out != null) { // Else it was closed, and so flushed.
+            if (out != null) { // Otherwise the stream was closed, which flushed it.
                 lines.writeTo(out);
                 out.flush();
             }
         } catch (IOException failed) {
-            tellFailed(appender, failed);
+            reportFailure(appender, failed);
         }
     }
 
-    private static void tellFailed(OutputStreamAppender<ILoggingEvent> appender, Exception cause) {
+    private static void reportFailure(OutputStreamAppender<ILoggingEvent> appender, Exception cause) {
         appender.addError("Audit lines were not written to [" + appender.getName() + "]", cause);
     }
 }
