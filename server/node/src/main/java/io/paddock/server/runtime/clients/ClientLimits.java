@@ -85,7 +85,10 @@ final class ClientLimits {
         use(new Tuning(config));
     }
 
-    /** The default depends on the heap that the tree leaves free, which the budget cannot know if the tree has no limit. */
+    /**
+     * The default limit depends on the heap that the tree leaves free. If the tree has no limit, that is unknown, so there is no
+     * default limit.
+     */
     private LongSupplier clientStateLimit() {
         long configured = config.limits().clients().stateBytes();
         if (configured != SpaceConfig.FROM_HEAP) {
@@ -132,7 +135,7 @@ final class ClientLimits {
         return tuning;
     }
 
-    /** In what the loops share, and in shards to come. */
+    /** Applies the tuning to the limits that the event loops share, and to shards that are created later. */
     void use(Tuning next) {
         tuning = next;
         connectionThrottle.use(next.connectionThrottle());
@@ -149,10 +152,13 @@ final class ClientLimits {
                 () -> clientMemory.limitBytes() == ClientMemory.NO_LIMIT ? -1 : clientMemory.limitBytes());
     }
 
-    /** Returns the source of the options for all shards of one term, which share its pools. The options follow what an operator tunes. */
+    /**
+     * Returns the supplier of the options for all shards of one term. These shards share the same pools. The options reflect the
+     * current {@link Tuning}.
+     */
     Supplier<ShardOptions> forTerm(boolean readOnly) {
         int outstandingMax = config.limits().outstandingRequestsMax();
-        // One loop may have all of globalOutstandingLimit. All loops together have less than twice that.
+        // One loop may use all of globalOutstandingLimit. All loops together use less than twice that.
         SharedPool spareRequests = new SharedPool(outstandingMax > 0 ? outstandingMax - share(outstandingMax) : 0);
         FlowLimits flow =
                 new FlowLimits(share(outstandingMax), spareRequests, largeRequests, outbound, TrafficMemory.of(memory));

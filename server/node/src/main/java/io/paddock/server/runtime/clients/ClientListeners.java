@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientListeners {
 
-    /** Operators' patterns know the lines by this name. */
+    /** Logs as {@link ClientService}, because operators' log patterns match that name. */
     private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
 
-    /** Java frees a closed port only when its loop has looked for news again. */
+    /** The pause between bind attempts. Java releases a closed port only after its event loop has polled again. */
     private static final int REBIND_MS = 50;
 
     private static final int REBINDS = 20;
@@ -37,7 +37,7 @@ public final class ClientListeners {
         private final String name;
         private final String key;
         private final ClientTls tls;
-        /** As it was asked for; null for nowhere. */
+        /** The requested address; null if this listener should be closed. */
         private InetSocketAddress wanted;
         /** Null while it is closed. Read by any thread. */
         private volatile InetSocketAddress bound;
@@ -78,7 +78,7 @@ public final class ClientListeners {
                 LOG.info(
                         "binding to {} {}",
                         listener.name,
-                        listener.wanted); // Whoever waits for this line connects at once.
+                        listener.wanted); // Logged after the bind: scripts connect when they see this line.
             }
         }
         if (plain.wanted == null) {
@@ -92,7 +92,7 @@ public final class ClientListeners {
                 address, cause, listener.key + line, BindFailure.changeAddress(listener.key + "Address" + line));
     }
 
-    /** Each function is given where its clients are wanted so far, and answers where from now on; null is nowhere. */
+    /** Changes the addresses. Each function maps the currently requested address to the new one. Null means that the port is closed. */
     public synchronized void change(
             UnaryOperator<InetSocketAddress> ofPlain, UnaryOperator<InetSocketAddress> ofSecure) {
         InetSocketAddress nextPlain = ofPlain.apply(plain.wanted);
@@ -113,16 +113,16 @@ public final class ClientListeners {
     }
 
     private boolean tryAll(List<Move> moves) {
-        List<Move> inTheWay =
-                moves.stream().filter(move -> isInTheWay(move.from, moves)).toList();
-        inTheWay.forEach(move -> port.unbind(move.from));
+        List<Move> conflicting =
+                moves.stream().filter(move -> conflicts(move.from, moves)).toList();
+        conflicting.forEach(move -> port.unbind(move.from));
         List<Move> made = new ArrayList<>();
         for (Move move : moves) {
             try {
                 made.add(new Move(move.listener, move.from, bind(move.listener, move.to)));
             } catch (IOException e) {
                 made.forEach(undone -> unbind(undone.to));
-                inTheWay.forEach(this::reopen);
+                conflicting.forEach(this::reopen);
                 LOG.error(
                         "Cannot bind the client port {} of the new ensemble configuration: {}. Clients still connect to {}",
                         move.to,
@@ -131,7 +131,7 @@ public final class ClientListeners {
                 return false;
             }
         }
-        moves.stream().filter(move -> !inTheWay.contains(move)).forEach(move -> unbind(move.from));
+        moves.stream().filter(move -> !conflicting.contains(move)).forEach(move -> unbind(move.from));
         made.forEach(move -> move.listener.bound = move.to);
         for (Move move : moves) {
             LOG.info(
@@ -143,8 +143,8 @@ public final class ClientListeners {
         return true;
     }
 
-    /** Two addresses with one port may exclude each other. */
-    private static boolean isInTheWay(InetSocketAddress old, List<Move> moves) {
+    /** Returns true if the old address must be unbound first, because a new address has the same port and may conflict with it. */
+    private static boolean conflicts(InetSocketAddress old, List<Move> moves) {
         return old != null && moves.stream().anyMatch(move -> move.to != null && move.to.getPort() == old.getPort());
     }
 
@@ -191,7 +191,7 @@ public final class ClientListeners {
         return secure.bound;
     }
 
-    /** For good: later changes open nothing. */
+    /** Closes the sockets permanently. Later changes open no port. */
     synchronized void close() {
         if (port != null) {
             port.unbind();

@@ -57,7 +57,7 @@ public final class ClientService {
     private final ClientListeners listeners;
     private final ReplicaThread replicaThread;
     private final Metrics metrics;
-    private final Consumer<Channel> wires;
+    private final Consumer<Channel> channelHook;
     private final FailureHandler onFailure;
     private final ClientPortOptions options;
     private final ClientLimits limits;
@@ -66,17 +66,17 @@ public final class ClientService {
     private final SessionJournal journal;
     private final ServerClock clock;
     private final long hashSeed = new Random().nextLong();
-    private final ClientSaslService logins;
+    private final ClientSaslService sasl;
     private final ServingPeriods periods;
     private ClientPort port;
     private Consumer<CloseReason> closingAll = reason -> {};
 
-    /** For the shards of the last period. */
+    /** Supplies the options for the shards of the latest serving period. */
     private volatile Supplier<ShardOptions> shardOptions;
 
     private volatile boolean open;
 
-    /** @param gate of the replica thread */
+    /** @param treeLock the lock with which the replica thread guards the tree */
     public ClientService(
             ServerConfig config,
             MemoryBudget memory,
@@ -84,7 +84,7 @@ public final class ClientService {
             ServerPolicy policy,
             ServerTls tls,
             ReplicaThread replicaThread,
-            TreeReadWriteLock gate,
+            TreeReadWriteLock treeLock,
             SessionJournal journal,
             Metrics metrics,
             Machine machine,
@@ -93,7 +93,7 @@ public final class ClientService {
         this.listeners = new ClientListeners(config.listen(), tls);
         this.replicaThread = replicaThread;
         this.metrics = metrics;
-        this.wires = machine.clientWires();
+        this.channelHook = machine.clientWires();
         this.onFailure = onFailure;
 
         this.limits = new ClientLimits(config, memory, replicaThread::space, replicaThread::acceptsKeeperWrites);
@@ -104,7 +104,7 @@ public final class ClientService {
         this.policy = policy;
         this.journal = journal;
         this.clock = machine.clock();
-        this.logins = access.logins();
+        this.sasl = access.logins();
         metrics.gauge(Metric.AUTH_FAILED_COUNT, access.failures()::getAsLong);
         metrics.gauge(Metric.AUTH_PROVIDER_ERRORS, access.providers()::errors);
         ServingOptions serving = new ServingOptions(
@@ -112,7 +112,7 @@ public final class ClientService {
                 config.features().readOnlyMode(),
                 config.sessions().tickMs());
         this.periods = new ServingPeriods(
-                serving, gate, options.ioThreads(), new Loops(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                serving, treeLock, options.ioThreads(), new Loops(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         replicaThread.acceptRequestsOf(periods::accepts);
     }
 
@@ -130,20 +130,20 @@ public final class ClientService {
     }
 
     /**
-     * Makes the event loops.
+     * Creates the event loops.
      *
-     * @param words answers the four-letter words, which come by the same port
+     * @param commands responds to the four-letter commands, which arrive on the client port
      */
-    public void prepare(WordPort words) {
+    public void prepare(WordPort commands) {
         port = new ClientPort(
                 options,
                 () -> new LoopMeter(metrics.newCounters(), config.admin().slowRequestMs()),
-                words,
-                logins,
+                commands,
+                sasl,
                 access.providers(),
                 ClientPort.touchIntervalMs(
                         config.sessions().tickMs(), config.sessions().timeoutMsMin()),
-                wires.andThen(this::closeIfOutsideNetworks),
+                channelHook.andThen(this::closeIfOutsideNetworks),
                 cause -> onFailure.failed("paddock-client-io", cause));
     }
 
@@ -169,8 +169,8 @@ public final class ClientService {
         @Override
         public void serve(ServingPeriod period) {
             Submission.Port submissions = replicaThread.portOf(period.number());
-            Supplier<ShardOptions> ofShards = limits.forTerm(period.isReadOnly());
-            shardOptions = ofShards;
+            Supplier<ShardOptions> periodOptions = limits.forTerm(period.isReadOnly());
+            shardOptions = periodOptions;
             port.serve(meter -> {
                 LimitReports reports = new LimitReports(
                         ((LoopMeter) meter).counters(), config.limits().recordBytesMax(), limits.clientMemory());
@@ -186,7 +186,7 @@ public final class ClientService {
                                 journal.newShardListener(),
                                 policy.guardOf(meter),
                                 hashSeed),
-                        ofShards.get());
+                        periodOptions.get());
             });
         }
 
@@ -221,48 +221,48 @@ public final class ClientService {
         closingAll = listener;
     }
 
-    /** Lets connections come, if a port is configured. */
+    /** Starts accepting connections on the configured ports. */
     public void listen() throws IOException {
         open = true;
         listeners.open(port);
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public ClientListeners listeners() {
         return listeners;
     }
 
-    /** Between {@link #listen} and {@link #unbind}, even between two serving periods. Any thread. */
+    /** Returns true between {@link #listen} and {@link #unbind}, even between two serving periods. Any thread may call this. */
     public boolean isOpen() {
         return open;
     }
 
-    /** Where clients connect; null if no port is configured. Any thread. */
+    /** Returns the address of the client port, or null if none is configured. Any thread may call this. */
     public InetSocketAddress address() {
         return listeners.address();
     }
 
-    /** Where clients with TLS connect; null if no port is for them alone. Any thread. */
+    /** Returns the address of the TLS-only client port, or null if there is none. Any thread may call this. */
     public InetSocketAddress secureAddress() {
         return listeners.secureAddress();
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public ClientPort port() {
         return port;
     }
 
-    /** The estimated heap of connections and watches. Any thread. */
+    /** Returns the estimated heap usage of connections and watches. Any thread may call this. */
     public long clientStateBytes() {
         return limits.clientMemory().usedBytes();
     }
 
-    /** What is in force. Any thread. */
+    /** Returns the current tuning. Any thread may call this. */
     public Tuning tuning() {
         return limits.tuning();
     }
 
-    /** Puts it in force, for later periods too. One thread at a time. */
+    /** Applies the tuning to the current and all later serving periods. Only one thread at a time may call this. */
     public void tune(Tuning next) {
         limits.use(next);
         port.tune(
@@ -271,7 +271,7 @@ public final class ClientService {
                 shard -> shard.tune(shardOptions.get()));
     }
 
-    /** Who asked for what during the last minute. Any thread; empty between two serving periods. */
+    /** Returns the clients' activity during the last minute. It is empty between two serving periods. Any thread may call this. */
     public CompletableFuture<ActivityView> activity() {
         return port.ask(shard ->
                         ((LoopMeter) shard.services().meter()).activity().view(System.nanoTime()))
@@ -289,13 +289,16 @@ public final class ClientService {
                 loops.stream().map(ActivityView::totals).reduce(ActivityView.Totals.NONE, ActivityView.Totals::plus));
     }
 
-    /** A drained server closes each connection that asks for a session. It still answers four-letter commands. Any thread. */
+    /**
+     * A drained server closes each connection that requests a session. It still responds to four-letter commands. Any thread may call
+     * this.
+     */
     public DrainState drainState() {
         return limits.drainState();
     }
 
     /**
-     * Closes this percentage of the connections, each at a moment when it has nothing in flight. Any thread.
+     * Closes this percentage of the connections, each at a moment when it has nothing in flight. Any thread may call this.
      *
      * @param reason the key in the metric
      * @return the number of closed connections
@@ -308,20 +311,20 @@ public final class ClientService {
                         ((LoopMeter) meter).counters().add(Metric.MAINTENANCE_CONNECTIONS_CLOSED, reason, closed));
     }
 
-    /** No connection comes any more. Also if {@link #prepare} was never called. */
+    /** Stops accepting connections. Safe to call even if {@link #prepare} was never called. */
     public void unbind() {
         open = false;
         listeners.close();
     }
 
-    /** Lets in what the request throttle holds back. */
+    /** Admits the requests that the request throttle is delaying. */
     public void drain() throws InterruptedException {
         if (port != null && tuning().int32(Tunable.THROTTLE_REQUESTS) > 0) {
             port.drain(config.limits().shutdownMsMax());
         }
     }
 
-    /** Answers what was committed, and ends the connections. */
+    /** Sends the responses to committed writes, and closes the connections. */
     public void close() throws InterruptedException {
         if (port != null) {
             port.close();

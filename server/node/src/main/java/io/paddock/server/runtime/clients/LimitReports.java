@@ -80,7 +80,7 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void notKept(CloseReason reason, int connections) {
-        if (reason != CloseReason.SESSION_MOVED && connections > 0) { // A client that has moved has lost nothing.
+        if (reason != CloseReason.SESSION_MOVED && connections > 0) { // A moved session is not a loss.
             counters.add(Metric.LEADER_CHANGE_CONNECTIONS_CLOSED, reason.name().toLowerCase(Locale.ROOT), connections);
         }
     }

@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the client activity of one event loop: the slow requests, and samples of the last minute weighted by
- * requests, bytes and time. A request costs a few additions, and memory is bounded whatever clients do. Owned by the
- * loop.
+ * Records the client activity of one event loop: the slow requests, and samples of the last minute weighted by requests, bytes and
+ * time. A request costs a few additions, and memory is bounded regardless of the load. Owned by the loop.
  */
 final class LoopActivity {
 
@@ -34,12 +33,12 @@ final class LoopActivity {
 
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** What one measure has room for: the window, and twice as much for times that change. */
+    /** The capacity for one measure: one window at the normal rate, plus twice that for changes of the load. */
     private static final int SAMPLES_MAX = 3 * 60 * WeightedSampler.PER_SECOND;
 
     private static final int SLOW_MAX = 100;
 
-    /** A longer path is kept as its nearest parent that is shorter. */
+    /** A longer path is recorded as its longest ancestor within this limit. */
     private static final int PATH_BYTES_MAX = 512;
 
     /**
@@ -47,7 +46,7 @@ final class LoopActivity {
      *
      * @param amount the weight of the sample
      */
-    private record WeightedRequest(long amount, long atNanos, RequestSummary asked) {}
+    private record WeightedRequest(long amount, long atNanos, RequestSummary summary) {}
 
     private final LogLimiter warning = new LogLimiter();
     private final long slowNanos;
@@ -57,9 +56,9 @@ final class LoopActivity {
     private final long startNanos = System.nanoTime();
     private final Map<Measure, ArrayDeque<WeightedRequest>> samples = new EnumMap<>(Measure.class);
     private final ArrayDeque<Slow> slow = new ArrayDeque<>();
-    private int untilLook;
+    private int requestsUntilAdapt;
 
-    /** @param slowMs from this time on a request is slow; 0: none is */
+    /** @param slowMs the latency from which a request counts as slow; 0 disables the detection */
     LoopActivity(long slowMs) {
         this.slowNanos = slowMs <= 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(slowMs);
         SplittableRandom random = new SplittableRandom();
@@ -81,12 +80,12 @@ final class LoopActivity {
         long byBytes = bytes.pass(allBytes);
         long byTime = time.pass(nanos);
         if ((byRequests | byBytes | byTime) != 0) {
-            RequestSummary asked = asked(request);
-            keep(Measure.REQUESTS, byRequests, asked, nowNanos);
-            keep(Measure.BYTES, byBytes, asked, nowNanos);
-            keep(Measure.TIME, byTime, asked, nowNanos);
+            RequestSummary summary = summarize(request);
+            keep(Measure.REQUESTS, byRequests, summary, nowNanos);
+            keep(Measure.BYTES, byBytes, summary, nowNanos);
+            keep(Measure.TIME, byTime, summary, nowNanos);
             adapt(nowNanos);
-        } else if (--untilLook <= 0) {
+        } else if (--requestsUntilAdapt <= 0) {
             adapt(nowNanos);
         }
         if (nanos >= slowNanos) {
@@ -95,25 +94,25 @@ final class LoopActivity {
     }
 
     private void adapt(long nowNanos) {
-        untilLook = WeightedSampler.PER_SECOND;
+        requestsUntilAdapt = WeightedSampler.PER_SECOND;
         requests.adapt(nowNanos);
         bytes.adapt(nowNanos);
         time.adapt(nowNanos);
     }
 
-    private void keep(Measure measure, long weight, RequestSummary asked, long nowNanos) {
+    private void keep(Measure measure, long weight, RequestSummary summary, long nowNanos) {
         if (weight > 0) {
             ArrayDeque<WeightedRequest> kept = samples.get(measure);
             if (kept.size() == SAMPLES_MAX) {
                 kept.remove();
             }
-            kept.add(new WeightedRequest(weight, nowNanos, asked));
+            kept.add(new WeightedRequest(weight, nowNanos, summary));
         }
     }
 
-    private static RequestSummary asked(Request request) {
+    private static RequestSummary summarize(Request request) {
         Path path = RequestPath.subject(request.body());
-        if (path != null && path.length() > PATH_BYTES_MAX) { // Its longest ancestor that is short enough.
+        if (path != null && path.length() > PATH_BYTES_MAX) { // Use the longest ancestor that fits.
             path = Path.ofUtf8(Arrays.copyOf(path.utf8(), PATH_BYTES_MAX + 1)).parent();
         }
         return new RequestSummary(
@@ -121,15 +120,15 @@ final class LoopActivity {
     }
 
     private void keepSlow(Request request, int allBytes, long ms) {
-        Slow one = new Slow(asked(request), allBytes, ms, System.currentTimeMillis());
+        Slow entry = new Slow(summarize(request), allBytes, ms, System.currentTimeMillis());
         if (slow.size() == SLOW_MAX) {
             slow.remove();
         }
-        slow.add(one);
-        warning.warn(LOG, "Slow request: " + one);
+        slow.add(entry);
+        warning.warn(LOG, "Slow request: " + entry);
     }
 
-    /** What is known now, for any thread. */
+    /** Returns a copy of the current activity, which any thread may use. */
     ActivityView view(long nowNanos) {
         List<Sample> recent = new ArrayList<>();
         for (Measure measure : Measure.values()) {
@@ -138,9 +137,9 @@ final class LoopActivity {
                     kept.size() < SAMPLES_MAX ? startNanos : kept.element().atNanos();
             long windowNanos = Math.min(WINDOW_NANOS, nowNanos - sinceNanos);
             double seconds = windowNanos / (double) TimeUnit.SECONDS.toNanos(1);
-            for (WeightedRequest drawn : kept) {
-                if (nowNanos - drawn.atNanos() <= windowNanos) {
-                    recent.add(new Sample(measure, drawn.amount() / seconds, drawn.asked()));
+            for (WeightedRequest sample : kept) {
+                if (nowNanos - sample.atNanos() <= windowNanos) {
+                    recent.add(new Sample(measure, sample.amount() / seconds, sample.summary()));
                 }
             }
         }

@@ -9,14 +9,14 @@ import io.paddock.server.metrics.Namespaces;
 import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.ShardMeter;
 
-/** Gives what a client loop does to the metrics. Owned by that loop. */
+/** Records the activity of one client event loop in the metrics. Owned by that loop. */
 final class LoopMeter implements ShardMeter {
 
     private final Counters counters;
     private final Namespaces namespaces = new Namespaces();
     private final LoopActivity activity;
 
-    /** @param slowMs from this time on a request is slow; 0: none is */
+    /** @param slowMs the latency from which a request counts as slow; 0 disables the detection */
     LoopMeter(Counters counters, long slowMs) {
         this.counters = counters;
         this.activity = new LoopActivity(slowMs);
@@ -26,7 +26,7 @@ final class LoopMeter implements ShardMeter {
         return activity;
     }
 
-    /** Of the loop. */
+    /** Returns the counters of this event loop. */
     Counters counters() {
         return counters;
     }

@@ -14,27 +14,27 @@ final class WeightedSampler {
     private static final long PERIOD_NANOS = 1_000_000_000;
 
     private final SplittableRandom random;
-    /** What one draw stands for. */
+    /** The weight of one sample, which is also the mean gap between two samples. */
     private long step = 1;
-    /** So much passes before the next draw. */
+    /** The amount that remains until the next sample. */
     private long gap = 1;
 
     private long total;
     private long totalBefore;
-    private int drawn;
+    private int samples;
     private long periodStartNanos;
 
-    /** @param nowNanos of the monotonic clock */
+    /** @param nowNanos the time on the monotonic clock */
     WeightedSampler(SplittableRandom random, long nowNanos) {
         this.random = random;
         this.periodStartNanos = nowNanos;
     }
 
-    /** So much passes. Answers for how much of the stream it stands if it is drawn, or 0. */
+    /** Adds an amount to the stream. Returns its weight if it is sampled, and otherwise 0. */
     long pass(long amount) {
         total += amount;
         if (amount >= step) {
-            drawn(); // With certainty, and then it stands for itself.
+            onSampled(); // A large amount is always sampled, with its own size as the weight.
             return amount;
         }
         gap -= amount;
@@ -42,19 +42,19 @@ final class WeightedSampler {
             return 0;
         }
         long weight = step;
-        drawn();
+        onSampled();
         gap += 1 + random.nextLong(2 * step - 1);
         return weight;
     }
 
-    private void drawn() {
-        if (++drawn > 2 * PER_SECOND) { // Much more than in the second before.
-            drawn = 0;
+    private void onSampled() {
+        if (++samples > 2 * PER_SECOND) { // The load is much higher than in the previous second.
+            samples = 0;
             step *= 2;
         }
     }
 
-    /** To be called now and then: looks how much passes now. */
+    /** Adjusts the sampling step to the current load, at most once per second. Call this periodically. */
     void adapt(long nowNanos) {
         long nanos = nowNanos - periodStartNanos;
         if (nanos < PERIOD_NANOS) {
@@ -64,11 +64,11 @@ final class WeightedSampler {
         step = Math.max(1, (long) (perSecond / PER_SECOND));
         gap = Math.min(gap, 1 + random.nextLong(2 * step - 1));
         totalBefore = total;
-        drawn = 0;
+        samples = 0;
         periodStartNanos = nowNanos;
     }
 
-    /** All that has passed so far. */
+    /** Returns the sum of all amounts so far. */
     long total() {
         return total;
     }
