@@ -72,7 +72,7 @@ public final class Database {
     private final LogIndex index = new LogIndex();
     private final CatchUpLog catchUpLog;
 
-    /** Held while files of the history are removed or replaced: log and snapshot thread take turns. */
+    /** The lock that the log thread and the snapshot thread hold while they remove or replace history files. */
     private final Object files = new Object();
 
     private final HistoryChanges changes = new HistoryChanges();
@@ -97,7 +97,7 @@ public final class Database {
         long initLimitMs = config.ensemble() == null
                 ? 0
                 : (long) config.sessions().tickMs() * config.ensemble().initLimit();
-        // A learner that is silent for initLimit has lost its connection, and gets as long again to reconnect.
+        // A learner times out after initLimit, and then gets the same time again to reconnect.
         this.catchUpLog = new CatchUpLog(
                 disk,
                 directories.logs(),
@@ -107,7 +107,10 @@ public final class Database {
         retention.keepLogFrom(catchUpLog::oldestNeeded);
     }
 
-    /** Throws what the storage room says about a directory or a database that cannot be used. */
+    /**
+     * Locks the directories and loads the data. Throws the {@code storage} package's exceptions if a directory or the database is
+     * unusable.
+     */
     public RecoveredState load() throws IOException {
         createDirectories();
         boolean compresses = config.storage().compression() != Compression.NONE;
@@ -129,7 +132,7 @@ public final class Database {
         return recovered;
     }
 
-    /** After {@link #load}: the folders that hold quarantined data. */
+    /** Returns the folders that hold quarantined data. Call after {@link #load}. */
     public List<String> quarantineFolders() throws IOException {
         return QuarantineFolders.list(disk, directories);
     }
@@ -144,11 +147,11 @@ public final class Database {
     }
 
     /**
-     * Makes the threads.
+     * Creates the threads.
      *
-     * @param recovered what {@link #load} has answered
-     * @param replicaThread has the tree that snapshots are taken of, and is told what is on disk
-     * @param onFailure told when nothing can be written any more
+     * @param recovered the result of {@link #load}
+     * @param replicaThread supplies the tree for snapshots, and is notified when transactions are durable
+     * @param onFailure called when the log can no longer be written
      */
     public void prepare(RecoveredState recovered, ReplicaThread replicaThread, FailureHandler onFailure)
             throws IOException {
@@ -203,7 +206,7 @@ public final class Database {
         keeper = config.ensemble() == null ? null : newKeeper();
     }
 
-    /** Without the default purge, more snapshots would only take more space. */
+    /** Limits the size of log files only with the default autopurge. Otherwise the additional snapshots would only use more space. */
     private SnapshotSchedule.Options scheduleOptions() {
         SnapshotSchedule.Options options = StorageSettings.schedule(config);
         return purges() && !config.purge().asked()
@@ -218,7 +221,7 @@ public final class Database {
                 : PurgeRule.forVolumes(disk.totalBytes(directories.snapshots()), logVolumeBytes);
     }
 
-    /** The replica thread calls this after it has applied transactions, up to that zxid. */
+    /** The replica thread calls this after it has applied transactions, up to this zxid. */
     public void onApplied(long zxid) {
         schedule.onApplied(zxid);
         watcher.onApplied();
@@ -228,7 +231,7 @@ public final class Database {
         return space.budget();
     }
 
-    /** For the one owner that receives from a leader. */
+    /** Creates the disk space accounting for data that arrives from a leader. Only one owner may use it. */
     public LearnerSpace newLearnerSpace() {
         return new LearnerSpace(space, watcher.policy(), watcher::post);
     }
@@ -237,12 +240,15 @@ public final class Database {
         return new TxnLog(disk, directories.logs(), Math.max(0, lastZxid), StorageSettings.log(config), listener);
     }
 
-    /** Changes the files as a leader asks; null on a standalone server. There is only one, because it remembers the quarantine. */
+    /**
+     * Returns the object that changes the files at a leader's request, or null on a standalone server. There is only one instance,
+     * because it tracks the quarantine.
+     */
     public HistoryKeeper keeper() {
         return keeper;
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public CatchUpLog catchUpLog() {
         return catchUpLog;
     }
@@ -267,12 +273,15 @@ public final class Database {
         return StorageSettings.recovery(config, new Random().nextLong());
     }
 
-    /** For a snapshot that an operator gives, on the disk of the data. Whoever asks for it removes it. */
+    /** Creates a temporary file in the snapshot directory for a snapshot that an operator uploads. The caller must delete it. */
     public Path newUpload() throws IOException {
         return Files.createTempFile(directories.snapshots(), "restore-", ".part");
     }
 
-    /** A snapshot that does not fit into the heap ends the process, and each such attempt leaves its {@link #newUpload upload}. */
+    /**
+     * Deletes leftover {@link #newUpload uploads}. A snapshot that does not fit into the heap crashes the process, and each such
+     * attempt leaves a file.
+     */
     private void deleteUploads() throws IOException {
         for (String name : disk.list(directories.snapshots())) {
             if (name.matches("restore-[0-9]+\\.part")) {
@@ -281,35 +290,41 @@ public final class Database {
         }
     }
 
-    /** Reads a snapshot that an operator gives. Any thread. */
+    /** Reads a snapshot that an operator has supplied. Any thread may call this. */
     public Tree read(Path given) throws IOException {
         return SuppliedSnapshot.read(disk, given, recoveryOptions());
     }
 
     /**
-     * Makes a given tree the newest one on disk, behind everything that was handed over to the log. The former one stays in a folder.
+     * Writes the supplied tree as the newest snapshot, after all transactions that are queued for the log. The previous tree is saved
+     * in a folder.
      *
-     * @return the folder, when all is durable; fails with an {@link IOException} if a start still finds the former tree
+     * @return the folder, once everything is durable; fails with an {@link IOException} if the next start would still load the
+     *     previous tree
      */
     public CompletableFuture<Path> replace(Tree former, Tree given) {
         CompletableFuture<Path> kept = new CompletableFuture<>();
-        TreeCapture was = former.capture();
-        TreeCapture becomes = given.capture();
+        TreeCapture formerCapture = former.capture();
+        TreeCapture givenCapture = given.capture();
         logThread.runLater(log -> {
             log.close();
-            try (was;
-                    becomes) {
+            try (formerCapture;
+                    givenCapture) {
                 synchronized (files) {
                     kept.complete(SuppliedSnapshot.replace(
-                            disk, directories.snapshots(), was, becomes, StorageSettings.snapshots(config)));
+                            disk,
+                            directories.snapshots(),
+                            formerCapture,
+                            givenCapture,
+                            StorageSettings.snapshots(config)));
                 }
             } catch (IOException unwritten) {
                 kept.completeExceptionally(unwritten);
-                return openLog(was.zxid());
+                return openLog(formerCapture.zxid());
             }
-            neededFiles.onReplaced(becomes.zxid());
+            neededFiles.onReplaced(givenCapture.zxid());
             schedule.onReplaced();
-            return openLog(becomes.zxid());
+            return openLog(givenCapture.zxid());
         });
         return kept;
     }
@@ -353,28 +368,31 @@ public final class Database {
         }
     }
 
-    /** If not, somebody may count on it that nothing goes, as with the server that was here before. */
+    /**
+     * Returns true if autopurge runs. By default it does not purge another server's data, because the operator may rely on that
+     * server's default of deleting nothing.
+     */
     private boolean purges() {
         PurgeConfig purge = config.purge();
         return purge.isOn() && (purge.asked() || lock.allDataAreOurs());
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public LogThread logThread() {
         return logThread;
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public SnapshotThread snapshotThread() {
         return snapshotThread;
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public SnapshotSchedule snapshotSchedule() {
         return schedule;
     }
 
-    /** As of the last check. Any thread; does not wait for the disk. */
+    /** Returns the result of the last check, without waiting for the disk. Any thread may call this. */
     public DiskUsage diskUsage() {
         return watcher.policy().usage();
     }
@@ -383,18 +401,21 @@ public final class Database {
         return directories;
     }
 
-    /** Null if there is none. Any thread. */
+    /** Returns null if there is no snapshot. Any thread may call this. */
     public SnapshotFile newestSnapshot() throws IOException {
         List<SnapshotFile> newestFirst = SnapshotFile.list(disk, directories.snapshots());
         return newestFirst.isEmpty() ? null : newestFirst.get(0);
     }
 
-    /** Forces of the log that took longer than they should. Any thread. */
+    /** Returns the number of log fsyncs that exceeded the warning threshold. Any thread may call this. */
     public long slowForces() {
         return listener.slowForces();
     }
 
-    /** Returns the name of a file that the next start needs and that has vanished, or null. Any thread; does not wait for the disk. */
+    /**
+     * Returns the name of a file that the next start needs and that has vanished, or null. Does not wait for the disk; any thread may
+     * call this.
+     */
     public String missingFile() {
         return neededFiles.firstMissing();
     }
@@ -428,7 +449,7 @@ public final class Database {
         }
     }
 
-    /** A snapshot that has begun needs no leader any more. */
+    /** A snapshot that has already started can finish without a leader. */
     private boolean isReplacingFile() {
         return missingFile() != null && (schedule.canProgress() || snapshotThread.isBusy());
     }
@@ -441,8 +462,8 @@ public final class Database {
     }
 
     /**
-     * Blocks the log thread, so that it acknowledges nothing more, until a snapshot has the acknowledged writes. The server must not continue in a new
-     * directory: that has no lock, and may be on the mount point of a missing volume.
+     * Blocks the log thread, so that it acknowledges nothing more, until a snapshot contains the acknowledged writes. The server must
+     * not continue in a new directory: such a directory is not locked, and may be on the mount point of a missing volume.
      */
     private void saveTreeAndFail() {
         LOG.error(
@@ -468,7 +489,10 @@ public final class Database {
                 null);
     }
 
-    /** Not in an ensemble: a server that has lost its epoch files must not return with data, as if it remembered its promises. */
+    /**
+     * Recreates the directory only on a standalone server. An ensemble member that has lost its epoch files must not restart with
+     * data, because it has forgotten which epochs it accepted.
+     */
     private void recreateSnapshotDirectory() {
         Path directory = directories.snapshots();
         Path dataDir = config.storage().dataDir();
@@ -482,12 +506,12 @@ public final class Database {
         }
     }
 
-    /** Waits until what was handed over is on disk, and releases the directories. */
+    /** Waits until all queued writes are on disk, and unlocks the directories. */
     public void stop() throws InterruptedException {
-        boolean quiet = logThread == null || logThread.stop();
-        quiet &= watcher == null || watcher.stop();
-        quiet &= snapshotThread == null || snapshotThread.stop();
-        if (lock != null && quiet) {
+        boolean stopped = logThread == null || logThread.stop();
+        stopped &= watcher == null || watcher.stop();
+        stopped &= snapshotThread == null || snapshotThread.stop();
+        if (lock != null && stopped) {
             lock.close();
         } else if (lock != null) {
             LOG.warn(

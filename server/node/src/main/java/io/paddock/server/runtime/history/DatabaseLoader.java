@@ -21,13 +21,13 @@ import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Reads what this server has on disk when it starts. {@code zkDoctor.sh} runs it on a disk that discards all changes. */
+/** Loads this server's data from disk at startup. {@code zkDoctor.sh} runs it on a disk that discards all changes. */
 public final class DatabaseLoader {
 
     private final ServerConfig config;
     private final Disk disk;
     private final DataDirs directories;
-    /** Null for a server that is alone. */
+    /** Null on a standalone server. */
     private final Ensemble ensemble;
 
     private final Metrics metrics;
@@ -42,16 +42,16 @@ public final class DatabaseLoader {
     }
 
     /**
-     * Everything up to the last transaction on disk.
+     * Recovers the state up to the last transaction on disk.
      *
-     * @param snapshots for what has to be on disk before anybody is served
+     * @param snapshots writes a snapshot if one must be on disk before any client is served
      */
     RecoveredState load(SnapshotWriter snapshots) {
         long startNanos = System.nanoTime();
         try (LoadProgress progress = new LoadProgress(disk, config.storage().dataDir(), System::nanoTime)) {
             RecoveredState recovered = recoverOrRefuse(new ObservedDisk(disk, progress));
             if (!recovered.removedEphemerals().isEmpty()) {
-                keepRemoval(recovered.tree(), snapshots);
+                persistRemoval(recovered.tree(), snapshots);
             }
             recordMetrics(recovered, System.nanoTime() - startNanos);
             return recovered;
@@ -66,12 +66,12 @@ public final class DatabaseLoader {
     private RecoveredState recoverOrRefuse(Disk source) {
         RecoveredState recovered = recover(source);
         if (recovered.lastZxid() < 0 && ensemble == null) {
-            throw Damage.noData(directories); // As a member of an ensemble it can learn; alone it has nothing.
+            throw Damage.noData(directories); // Only an ensemble member can get its data from a leader.
         }
         return recovered;
     }
 
-    /** After the recovery: why it has quarantined files, or null if it has not. */
+    /** Returns why the recovery quarantined files, or null if it did not. Call after the recovery. */
     public String quarantinedFor() {
         return quarantinedFor;
     }
@@ -100,10 +100,10 @@ public final class DatabaseLoader {
     }
 
     /**
-     * Ephemerals of dead sessions were removed without a transaction. No log tells of it, so nobody may be served before a
-     * snapshot does: what clients do from here on rests on the removal.
+     * Writes a snapshot after the recovery has removed ephemeral znodes of dead sessions. No transaction records that removal, and
+     * later writes depend on it. So no client may be served before the snapshot is on disk.
      */
-    private void keepRemoval(Tree tree, SnapshotWriter snapshots) {
+    private void persistRemoval(Tree tree, SnapshotWriter snapshots) {
         try (TreeCapture capture = tree.capture()) {
             snapshots.write(capture);
         } catch (IOException e) {

@@ -30,14 +30,17 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Steps the {@link DiskPolicy} and {@link NeededFiles} on the log thread, and hands the policy's effects to other threads. Owned by the log thread. */
+/**
+ * Drives the {@link DiskPolicy} and {@link NeededFiles} on the log thread, and hands the policy's effects to other threads. Owned by
+ * the log thread.
+ */
 final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatcher.class);
 
     private static final long STOP_SECONDS = 10;
 
-    /** @param counters of the log thread */
+    /** @param counters the log thread's counters */
     record Parts(
             DiskSpace space,
             LogSpace logSpace,
@@ -52,10 +55,13 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     private final Parts parts;
     private final DiskPolicy policy;
 
-    /** Separate from the log thread's mailbox, where events would wait behind the writes that a hold delays. */
+    /**
+     * Separate from the log thread's mailbox, where events would wait behind the writes that are delayed while the policy pauses the
+     * log.
+     */
     private final BlockingQueue<DiskEvent> events = new LinkedBlockingQueue<>();
 
-    /** For short work, which must not wait behind a snapshot of several minutes. Its thread exists only while there is work. */
+    /** Runs short tasks, which must not wait behind a snapshot of several minutes. Its thread exists only while there is work. */
     private final ExecutorService shortWork = new ThreadPoolExecutor(
             0,
             1,
@@ -67,7 +73,10 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     private TxnLog log;
 
-    /** The end of the log file that {@link #endLogFile} has closed, until it is applied. Accessed only by the replica thread. */
+    /**
+     * The last zxid of the log file that {@link #endLogFile} has closed, until that zxid is applied. Accessed only by the replica
+     * thread.
+     */
     private long awaitedZxid = Long.MAX_VALUE;
 
     DiskWatcher(Parts parts, Function<DiskEffects, DiskPolicy> newPolicy) {
@@ -85,13 +94,13 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
         policy.start(nowMs());
     }
 
-    /** Returns false if a reserve file may still be written. Any thread. */
+    /** Returns false if a write to a reserve file may still be running. Any thread may call this. */
     boolean stop() throws InterruptedException {
         shortWork.shutdown();
         return shortWork.awaitTermination(STOP_SECONDS, SECONDS);
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     void post(DiskEvent event) {
         events.add(event);
         parts.logThread.runLater(current -> current); // Wakes the thread.
@@ -166,7 +175,7 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
             "FutureReturnValueIgnored") // The snapshot thread logs a failure, and completes the future with null.
     public void takeSnapshot() {
         parts.replicaThread.post(
-                () -> awaitedZxid = Long.MAX_VALUE); // After a timeout, the event would end the wait of the next run.
+                () -> awaitedZxid = Long.MAX_VALUE); // After a timeout, a late event would end the next wait too early.
         parts.snapshots.take().thenAccept(taken -> post(taken == null ? Result.FAILED : Result.SNAPSHOT_WRITTEN));
     }
 

@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the progress of a long start, in the log and in a file. The client port opens only after the data has loaded, so {@code zkServer.sh},
- * {@code paddock status} and the container's probe read that file. It has one line: the process id, a space, and the message. A short start writes nothing.
+ * Reports the progress of a long start, in the log and in a file. The client port opens only after the data has loaded, so
+ * {@code zkServer.sh}, {@code paddock status} and the container's probe read that file. It has one line: the process id, a space, and
+ * the message. A short start writes nothing.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
 

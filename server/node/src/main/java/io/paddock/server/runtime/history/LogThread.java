@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Owns the transaction log. It appends the queued proposals, fsyncs them together when {@link GroupCommit} says so, and
- * reports the highest durable zxid. The next batch accumulates in the queue during the fsync.
+ * Owns the transaction log. It appends the queued proposals, fsyncs them together when {@link GroupCommit} decides to, and reports the
+ * highest durable zxid. The next batch accumulates in the queue during the fsync.
  */
 public final class LogThread implements Runnable {
 
@@ -30,18 +30,18 @@ public final class LogThread implements Runnable {
 
     private record Submission(List<Proposal> proposals, long submittedNanos) {}
 
-    /** Runs between two batches, and whenever the idle log wakes. */
+    /** Runs between two batches, and whenever the idle log thread wakes. */
     @FunctionalInterface
     interface Watcher {
 
-        /** Takes a fully fsynced log, and the value of {@link #appendedBytes}. Returns how long the log may sleep, in ns. */
+        /** Receives the fully fsynced log and the value of {@link #appendedBytes}. Returns how long the log thread may sleep, in ns. */
         long betweenBatches(TxnLog log, long appendedBytes, boolean afterTask) throws InterruptedException;
     }
 
     /** Holds each {@link Submission} and {@link LogTask}, in order. */
     private final Mailbox<Object> mailbox = new Mailbox<>();
 
-    /** Takes each proposal that is {@link Proposal#forLogOnly}, on its way into the log. */
+    /** The reusable buffer into which each {@link Proposal#forLogOnly} proposal is serialized for the log. */
     private final WireOutput reused = new WireOutput();
 
     private final GroupCommit groupCommit = new GroupCommit();
@@ -144,7 +144,7 @@ public final class LogThread implements Runnable {
         }
         boolean logged = groupCommit.txns() > 0;
         if (logged) {
-            force(oldestNanos, startNanos);
+            fsync(oldestNanos, startNanos);
             onSynced.accept(log.forcedZxid());
         }
         long markDueMs = log.updateMark(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -199,7 +199,7 @@ public final class LogThread implements Runnable {
         return entry;
     }
 
-    private void force(long oldestNanos, long startNanos) {
+    private void fsync(long oldestNanos, long startNanos) {
         long flushNanos = System.nanoTime();
         log.force();
         long endNanos = System.nanoTime();

@@ -39,7 +39,7 @@ public final class SnapshotThread {
     private static final MemoryBudget MEMORY = HeapBudget.SHARES;
 
     private static final long PURGE_AGAIN_MS = 1_000;
-    private static final int REMOVED_TOGETHER = 16;
+    private static final int REMOVAL_BATCH_FILES = 16;
 
     private final ScheduledThreadPoolExecutor executor;
     private final SnapshotWriter writer;
@@ -50,29 +50,29 @@ public final class SnapshotThread {
     private final Object files;
     private final HistoryChanges changes;
 
-    /** Guarded by this, as is the next. */
+    /** True while a snapshot is being written. Guarded by this, as is {@link #next}. */
     private boolean busy;
 
-    /** For all who have asked while the present one is being written; null if nobody has. */
+    /** The result shared by all callers that requested a snapshot during the current one; null if there are none. */
     private CompletableFuture<DataAccess.WrittenSnapshot> next;
 
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
     private Consumer<Boolean> onFinished = written -> {};
-    /** Null if nothing tracks them. */
+    /** Null if the needed files are not tracked. */
     private NeededFiles neededFiles;
 
     private volatile boolean purges;
     /** Null if a purge keeps only the configured number of snapshots. */
     private volatile PurgeRule rule;
 
-    /** Somebody waits for the one that is being written, or has asked for the next. Written by any thread. */
+    /** True if a caller waits for the current snapshot, or has requested the next one. Written by any thread. */
     private volatile boolean urgent;
 
     /**
-     * @param counters of this thread
-     * @param files held by whoever removes or replaces files of the history
-     * @param changes of the history: what was captured before one is not written after it
+     * @param counters this thread's counters
+     * @param files the lock that a thread holds while it removes or replaces history files
+     * @param changes tracks changes of the history; a tree that was captured before a change is not written after it
      */
     public SnapshotThread(
             SnapshotWriter writer,
@@ -99,7 +99,7 @@ public final class SnapshotThread {
         executor.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
+    @SuppressWarnings("FutureReturnValueIgnored") // The task does not throw, and stops with the thread.
     public void startPurging(Duration interval) {
         purges = true;
         executor.scheduleWithFixedDelay(() -> purge(true), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
@@ -110,31 +110,34 @@ public final class SnapshotThread {
         rule = newRule;
     }
 
-    /** The listener learns whether each snapshot of {@link #tryRequest} was written. Call before the first one. */
+    /** Sets the listener that is notified whether each snapshot from {@link #tryRequest} was written. Call before the first snapshot. */
     void reportTo(Consumer<Boolean> listener) {
         onFinished = listener;
     }
 
-    /** Reports every snapshot that was written, before any purge. Call before the first one. */
+    /** Sets the tracker that is notified of every written snapshot, before any purge. Call before the first snapshot. */
     void reportFilesTo(NeededFiles tracker) {
         neededFiles = tracker;
     }
 
-    /** Snapshots that nobody waits for give way to the log while that is true. To be called before the first one. */
+    /**
+     * While the condition is true, snapshots that no caller waits for are throttled in favor of the log. Call before the first
+     * snapshot.
+     */
     void giveWayWhile(BooleanSupplier condition) {
         hasTime = condition;
     }
 
     /**
-     * For those that somebody waits for. To be called before the first one.
+     * Sets how the tree is captured for snapshots that a caller waits for. Call before the first snapshot.
      *
-     * @param ifShown answers null if the tree is not for clients to see: it may hold what is never committed
+     * @param ifShown yields null if clients must not see the tree, because it may contain transactions that are never committed
      */
     void captureForOperatorBy(Supplier<CompletableFuture<TreeCapture>> ifShown) {
         captureForOperator = ifShown;
     }
 
-    /** False while another one is being written. Any thread; answers at once. */
+    /** Starts a snapshot. Returns false if another snapshot is being written. Does not block; any thread may call this. */
     public boolean tryRequest() {
         synchronized (this) {
             if (busy) {
@@ -148,8 +151,9 @@ public final class SnapshotThread {
     }
 
     /**
-     * Writes one for somebody who waits for it, behind the one that is being written: that may lack what they have seen. Null is answered if it could not
-     * be written. Any thread; returns at once.
+     * Writes a snapshot for a caller that waits for it. A snapshot that is already in progress may lack writes that the caller has
+     * seen, so a new one starts after it. The result is null if the snapshot could not be written. Does not block; any thread may call
+     * this.
      */
     public CompletableFuture<DataAccess.WrittenSnapshot> take() {
         CompletableFuture<DataAccess.WrittenSnapshot> taken = new CompletableFuture<>();
@@ -165,7 +169,7 @@ public final class SnapshotThread {
         return taken;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are passed on.
+    @SuppressWarnings("FutureReturnValueIgnored") // whenComplete handles both success and failure.
     private void begin(boolean awaited, CompletableFuture<DataAccess.WrittenSnapshot> taken) {
         long history = changes.current();
         (awaited ? captureForOperator : capture)
@@ -200,7 +204,7 @@ public final class SnapshotThread {
         return waiting;
     }
 
-    /** Null if there is none; the log says why. */
+    /** Returns null, and logs the reason, if no snapshot was written. */
     private DataAccess.WrittenSnapshot write(TreeCapture image, long history) {
         if (image == null) {
             LOG.info("Skipping the requested snapshot: this server has stopped serving");
@@ -212,11 +216,11 @@ public final class SnapshotThread {
             synchronized (files) {
                 requireUnchanged(history);
                 image.readOnce(MEMORY.treeAndSnapshotBytes(), MEMORY.snapshotCopyBytes());
-                BooleanSupplier givesWay = () -> {
+                BooleanSupplier shouldThrottle = () -> {
                     requireUnchanged(history);
                     return !urgent && image.keptBytes() < MEMORY.pacedSnapshotBytes() && hasTime.getAsBoolean();
                 };
-                SnapshotThrottle pace = new SnapshotThrottle(givesWay, LockSupport::parkNanos);
+                SnapshotThrottle pace = new SnapshotThrottle(shouldThrottle, LockSupport::parkNanos);
                 file = writer.writePaced(image, pace);
                 if (neededFiles != null) {
                     neededFiles.onSnapshotWritten(file);
@@ -261,7 +265,10 @@ public final class SnapshotThread {
                 : "Keep this server running, because its next start would need the deleted file " + missing;
     }
 
-    /** Checked after every piece too: a change of the history waits for the files, and a large snapshot would hold them for minutes. */
+    /**
+     * Also called after every chunk. A change of the history waits for the file lock, which a large snapshot would otherwise hold for
+     * minutes.
+     */
     private void requireUnchanged(long history) {
         if (!changes.isStill(history)) {
             throw new HistoryChanged();
@@ -272,7 +279,10 @@ public final class SnapshotThread {
         private static final long serialVersionUID = 1;
     }
 
-    /** The snapshots that stay are read without the lock: a leader's snapshot would wait for it, and the leader not for that. */
+    /**
+     * Reads the retained snapshots without the file lock. Otherwise a snapshot from the leader would have to wait for the lock, and
+     * the leader would time out.
+     */
     private void purge(boolean periodic) {
         long history = changes.current();
         try {
@@ -296,7 +306,10 @@ public final class SnapshotThread {
         runLater(PURGE_AGAIN_MS, () -> purge(periodic)); // The history was truncated or replaced meanwhile.
     }
 
-    /** Purges as {@link Retention#removableForSpace} says, on this thread. If {@code snapshots} is 0 it only lists the files, on any thread. */
+    /**
+     * Purges the files that {@link Retention#removableForSpace} selects. Call on the snapshot thread. If {@code snapshots} is 0, this
+     * only lists the files, and any thread may call it.
+     */
     DiskEvent purgeForSpace(int snapshots, LongPredicate isClosed) throws IOException {
         return new DiskEvent.Purged(snapshots > 0 && tryPurgeForSpace(snapshots, isClosed), retention.inventory());
     }
@@ -315,11 +328,14 @@ public final class SnapshotThread {
         }
     }
 
-    /** False if the history has changed. A few at a time: years of files take longer than a leader waits for its learner. */
+    /**
+     * Returns false if the history has changed. Takes the lock for a few files at a time, because deleting years of files takes longer
+     * than a leader waits for its learner.
+     */
     private boolean tryRemove(List<Path> removable, long history) throws IOException {
         int from = 0;
         do {
-            int to = Math.min(removable.size(), from + REMOVED_TOGETHER);
+            int to = Math.min(removable.size(), from + REMOVAL_BATCH_FILES);
             synchronized (files) {
                 if (!changes.isStill(history)) {
                     return false;
@@ -337,11 +353,11 @@ public final class SnapshotThread {
         try {
             executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException stopped) {
-            // The next start purges.
+            // The server is stopping, and purges again at its next start.
         }
     }
 
-    /** Lets a snapshot that is being written come to its end. False if that takes too long: it may still write. */
+    /** Waits for the snapshot in progress to finish. Returns false on timeout; the thread may then still be writing. */
     public boolean stop() throws InterruptedException {
         executor.shutdown();
         return executor.awaitTermination(10, TimeUnit.SECONDS);

@@ -14,44 +14,47 @@ import java.util.function.LongConsumer;
 final class SnapshotThrottle implements WritePace {
     static final int PIECE_BYTES_MIN = 32 << 10;
 
-    /** For each such time that a force takes, a piece has {@link #PIECE_BYTES_MIN}: a slow disk gets few forces. */
-    private static final long PIECE_NANOS = 125_000;
+    /**
+     * A chunk has {@link #PIECE_BYTES_MIN} for each multiple of this time that the fastest fsync took. So a slow disk gets fewer
+     * fsyncs.
+     */
+    private static final long FSYNC_NANOS_PER_PIECE = 125_000;
 
-    private static final int HURRY_FACTOR = 32;
-    private static final int REST_FACTOR = 4;
+    private static final int URGENT_FACTOR = 32;
+    private static final int PAUSE_FACTOR = 4;
 
-    /** A hurry is noticed within this time. */
-    private static final long REST_NANOS_MAX = 50_000_000;
+    /** Caps a pause, so that the thread notices within this time that the snapshot has become urgent. */
+    private static final long PAUSE_NANOS_MAX = 50_000_000;
 
     private final BooleanSupplier hasTime;
-    private final LongConsumer rest;
+    private final LongConsumer pause;
 
-    /** 0 before the first force. */
-    private long quickestNanos;
+    /** The duration of the fastest fsync; 0 before the first fsync. */
+    private long fastestFsyncNanos;
 
     /**
-     * A pace that knows nothing of the disk yet.
+     * Creates a throttle without any measurement of the disk.
      *
-     * @param hasTime whether to give way now
-     * @param rest waits for so many nanoseconds
+     * @param hasTime returns true while the snapshot is not urgent and should be throttled
+     * @param pause sleeps for the given number of nanoseconds
      */
-    SnapshotThrottle(BooleanSupplier hasTime, LongConsumer rest) {
+    SnapshotThrottle(BooleanSupplier hasTime, LongConsumer pause) {
         this.hasTime = hasTime;
-        this.rest = rest;
+        this.pause = pause;
     }
 
     @Override
     public int pieceBytes() {
-        long bytes = PIECE_BYTES_MIN * Math.max(1, quickestNanos / PIECE_NANOS);
-        boolean small = quickestNanos == 0 || hasTime.getAsBoolean();
-        return (int) Math.min(PIECE_BYTES_MAX, small ? bytes : HURRY_FACTOR * bytes);
+        long bytes = PIECE_BYTES_MIN * Math.max(1, fastestFsyncNanos / FSYNC_NANOS_PER_PIECE);
+        boolean small = fastestFsyncNanos == 0 || hasTime.getAsBoolean();
+        return (int) Math.min(PIECE_BYTES_MAX, small ? bytes : URGENT_FACTOR * bytes);
     }
 
     @Override
     public void onForced(long tookNanos) {
-        quickestNanos = Math.max(1, quickestNanos == 0 ? tookNanos : Math.min(quickestNanos, tookNanos));
+        fastestFsyncNanos = Math.max(1, fastestFsyncNanos == 0 ? tookNanos : Math.min(fastestFsyncNanos, tookNanos));
         if (hasTime.getAsBoolean()) {
-            rest.accept(Math.min(REST_NANOS_MAX, REST_FACTOR * tookNanos));
+            pause.accept(Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * tookNanos));
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the operator what the transaction log does. On the log thread. */
+/** Passes the events of the transaction log to the metrics, the server's log and the file trackers. Called by the log thread. */
 final class StorageListener extends LogSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageListener.class);
@@ -24,12 +24,12 @@ final class StorageListener extends LogSpace {
     private final NeededFiles neededFiles;
     private final LogIndex index;
 
-    /** Written by the log thread, read by any. */
+    /** Written by the log thread, read by any thread. */
     private volatile long slowForces;
 
     /**
-     * @param counters of the log thread
-     * @param lock which keeps in mind what logs this server has begun
+     * @param counters the log thread's counters
+     * @param lock the directory lock, which records the log files that this server has created
      */
     StorageListener(
             Counters counters,
@@ -84,7 +84,7 @@ final class StorageListener extends LogSpace {
     }
 
     @Override
-    @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the log thread writes.
     public void slowForce(long tookMs, long fileBytes) {
         slowForces = slowForces + 1;
         LOG.warn(
