@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes clients for operators: without secrets, and in limited space whatever a client sends. Any thread. */
+/** Describes clients for operators: without secrets, and with a bounded length regardless of what a client sends. Thread-safe. */
 public record ClientNames(AuthPackets packets) {
 
     static final int IDENTITIES_MAX = 8;

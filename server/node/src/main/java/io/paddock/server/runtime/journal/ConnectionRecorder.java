@@ -18,7 +18,10 @@ import io.paddock.server.session.connection.SessionListener;
 record ConnectionRecorder(Journal journal, ClientNames names, ServerClock clock, Runnable onLoopTick)
         implements SessionListener {
 
-    /** The journal shows no further identities above this, even if each is stored in several encodings. */
+    /**
+     * Above this number of identities, the journal would show no additional names, even if each identity is stored in several
+     * encodings.
+     */
     private static final int IDENTITIES_MAX = 8 * ClientNames.IDENTITIES_MAX;
 
     @Override
@@ -39,7 +42,7 @@ record ConnectionRecorder(Journal journal, ClientNames names, ServerClock clock,
         }
     }
 
-    /** Some clients ping only after half of the timeout. */
+    /** Records only gaps above 2/3 of the timeout, because some clients ping only after half of the timeout. */
     @Override
     public void onSilenceEnded(Connection connection, long silentMs) {
         if (silentMs > 2L * connection.timeoutMs() / 3) {

@@ -75,7 +75,7 @@ final class JournalThread {
         return stopping;
     }
 
-    /** No failure of the journal may reach the handler that ends the process. */
+    /** Catches exceptions, because a journal failure must not reach the fatal error handler. */
     private void write(Runnable flush) {
         try {
             flush.run();

@@ -37,15 +37,18 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The journal of a running server. The replica thread calls the methods that begin with {@code on}; the others name their thread. */
+/**
+ * The session journal of a running server. The replica thread calls the methods that begin with {@code on}. The other methods document
+ * their thread.
+ */
 public final class SessionJournal {
 
-    /** Of the ephemeral znodes of one session. */
+    /** The maximum number of ephemeral paths that are recorded for one session. */
     public static final int PATHS_MAX = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionJournal.class);
 
-    /** Covers the time before the disk policy has measured the disk. */
+    /** The free space that the journal requires. This protects the disk before the disk policy has first measured it. */
     private static final long FREE_BYTES_MIN = 4 << 20;
 
     private final ServerClock clock;
@@ -85,7 +88,7 @@ public final class SessionJournal {
         replica.afterTick(new StallDetector(replicaTickMs));
     }
 
-    /** The last space of a disk belongs to the transaction log. */
+    /** When a disk is almost full, the remaining space is reserved for the transaction log. */
     private static boolean hasSpace(JournalFiles files, ReplicaThread replica) {
         return replica.space().own().disk() == DiskLevel.NORMAL
                 && files.dataDir().toFile().getUsableSpace() >= FREE_BYTES_MIN;
@@ -99,7 +102,7 @@ public final class SessionJournal {
                         + ". Clients are not affected, but paddock session may show gaps.");
     }
 
-    /** For the thread that assembles the server, before the replica thread starts. */
+    /** Called by the thread that assembles the server, before the replica thread starts. */
     public void start() {
         record(new Started(clock.wallMs()));
         if (serving) {
@@ -110,7 +113,7 @@ public final class SessionJournal {
         }
     }
 
-    /** For the thread that stops the server, after the client connections are closed. */
+    /** Called by the thread that stops the server, after the client connections are closed. */
     public void stop() throws InterruptedException {
         record(new Stopped(clock.wallMs()));
         if (thread != null) {
@@ -118,29 +121,29 @@ public final class SessionJournal {
         }
     }
 
-    /** Returns the listener for one shard. Any thread. */
+    /** Returns the listener for one shard. Any thread may call this. */
     public SessionListener newShardListener() {
         return journal == null
                 ? SessionListener.NONE
                 : new ConnectionRecorder(journal, names, clock, new StallDetector(loopTickMs));
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public ClientNames names() {
         return names;
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public boolean isEnabled() {
         return journal != null;
     }
 
-    /** Reads the files. Any thread that may block. */
+    /** Searches the journal files. Blocks on the disk; any thread may call this. */
     public Excerpt search(Set<Long> sessions) {
         return journal == null ? Excerpt.EMPTY : journal.search(sessions);
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     public static Ephemerals ephemerals(int count, List<Path> some) {
         return new Ephemerals(count, some.stream().map(ClientNames::shorten).toList());
     }
@@ -162,7 +165,10 @@ public final class SessionJournal {
         record(new Expired(clock.wallMs(), sessionId, timeoutMs));
     }
 
-    /** Both products give a close the cxid 0 unless a client has asked for it. */
+    /**
+     * Records the end of a session. Both Paddock and ZooKeeper give a closeSession transaction the cxid 0 unless the client requested
+     * it.
+     */
     public void onEnded(TxnHeader close, List<Change> deleted) {
         if (close.sessionId() != 0) {
             List<Path> some =
