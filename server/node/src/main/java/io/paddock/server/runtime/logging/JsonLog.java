@@ -58,8 +58,8 @@ public final class JsonLog {
         }
     }
 
-    /** An encoder without a layout stays, because the operator has already chosen a structured format. */
-    @SuppressWarnings("unchecked") // An appender passes on the events that it gets.
+    /** Keeps an encoder that has no layout, because the operator has then already chosen a structured format. */
+    @SuppressWarnings("unchecked") // A wrapper forwards the same event type that it receives.
     private void replacePattern(Appender<ILoggingEvent> appender) {
         if (appender instanceof QueuedAppender queue) {
             replacePattern(queue.target());
@@ -77,7 +77,8 @@ public final class JsonLog {
         encoder.setWithSequenceNumber(false);
         encoder.setWithNanoseconds(false);
         encoder.setWithContext(false);
-        // By default the encoder writes the template and its arguments, but not the sentence that operators search for.
+        // By default the encoder writes the template and its arguments, but not the formatted message that operators
+        // search for.
         encoder.setWithMessage(false);
         encoder.setWithArguments(false);
         encoder.setWithFormattedMessage(true);

@@ -17,14 +17,15 @@ import java.util.List;
 import org.slf4j.ILoggerFactory;
 
 /**
- * Writes the log and the audit log to standard output if a faulty {@code logback.xml} leaves them without an appender. Logback skips what it cannot
- * apply, and Paddock's version skips more than ZooKeeper's. A file that Logback accepts without a warning may switch a log off.
+ * Writes the log and the audit log to standard output if a faulty {@code logback.xml} leaves them without an appender. Logback skips
+ * what it cannot apply, and the Logback version in Paddock skips more than the version in ZooKeeper. If Logback accepts the file
+ * without a warning, a missing appender counts as intentional.
  *
  * <p>Used by the thread that loads Logback's configuration.
  */
 public final class LogFallback {
 
-    /** Stands for the server's log: this package reports the start, the configuration and the exit. */
+    /** The logger that represents the server's log. Its package reports the start, the configuration and the exit. */
     public static final String SERVER_LOGGER = "io.paddock.server.runtime";
 
     private static final String PATTERN = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n";
@@ -33,7 +34,7 @@ public final class LogFallback {
     private final JsonLog json;
     private final LogQueues queues;
 
-    /** Logback keeps the warnings of earlier configurations. */
+    /** When the current configuration began to load. Logback also keeps the warnings of earlier configurations, which must be ignored. */
     private volatile long loadStartMs;
 
     private LogFallback(LoggerContext context, JsonLog json, LogQueues queues) {
@@ -58,7 +59,7 @@ public final class LogFallback {
         Reloads.applyAlways(fallback.context, fallback::restoreLogs);
     }
 
-    /** Whether the logger's lines reach an appender that has started. */
+    /** Returns true if the logger's lines reach an appender that has started. */
     public static boolean hasAppender(Logger logger) {
         for (Logger each : lineage(logger)) {
             if (anyWorks(each.iteratorForAppenders())) {
@@ -101,7 +102,7 @@ public final class LogFallback {
         return !logger.getEffectiveLevel().equals(Level.OFF) && !hasAppender(logger);
     }
 
-    /** Connects the logger to its parents' appenders. If they have none, gives {@code owner} the console. */
+    /** Connects the logger to its parents' appenders. If they have none, adds a console appender to {@code owner}. */
     private void restore(Logger logger, Logger owner) {
         for (Logger each : lineage(logger)) {
             each.setAdditive(true);

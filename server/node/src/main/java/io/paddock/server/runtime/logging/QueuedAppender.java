@@ -13,25 +13,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs an appender on a thread of its own. Logback's {@code AsyncAppender} either blocks for ever or drops lines in every burst, and counts nothing.
+ * Runs an appender on a thread of its own. Logback's {@code AsyncAppender} either blocks for ever or drops lines in every burst, and
+ * counts nothing.
  *
  * <ul>
- *   <li>An ordinary line of level INFO or above is rare. Its caller waits briefly until it is written, so the line survives a kill of the process.
- *   <li>Audit and debug lines can come faster than any appender writes them. Their caller waits only for space in the queue. If no space comes, such
- *       lines are dropped until half of the queue is free. The rare lines may use as much space again, so a flood does not displace them.
+ *   <li>An ordinary line of level INFO or above is rare. Its caller waits briefly until it is written, so the line survives a kill of
+ *       the process.
+ *   <li>Audit and debug lines can come faster than any appender writes them. Their caller waits only for space in the queue. If no
+ *       space becomes free in time, such lines are dropped until half of the queue is free. The rare lines may use twice the queue's
+ *       limit, so a flood does not displace them.
  * </ul>
  *
- * <p>When the appender works again, it gets a line that says how many are missing. Thread-safe.
+ * <p>When the appender works again, it receives a line with the number of dropped lines. Thread-safe.
  */
 public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
-    /** A caller waits in slices and counts them, so a pause of the whole process does not look like a blocked appender. */
+    /**
+     * A caller waits in time slices of this length and counts them, so a pause of the whole process does not look like a blocked
+     * appender.
+     */
     private static final long SLICE_MS = 10;
 
     private static final int SLICES_FOR_WRITING = 3;
     private static final int SLICES_FOR_SPACE = 25;
 
-    /** The heap of a queued event without its text, and of its stack trace. */
+    /** The estimated heap usage of a queued event without its text. The next constant is for its stack trace. */
     private static final int EVENT_BYTES = 300;
 
     private static final int THROWABLE_BYTES = 8 << 10;
@@ -42,19 +48,19 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     private final Logger logger;
     private final long bytesMax;
 
-    /** Guards all that follows. A job stays in the queue while it runs. */
+    /** Also the lock for all following fields. A job stays in the queue while it runs. */
     private final ArrayDeque<Job> queue = new ArrayDeque<>();
 
     private long queuedBytes;
     private long jobsDone;
 
-    /** A caller has waited in vain for its line. No other caller does until the queue is empty. */
-    private boolean behind;
+    /** True if a caller timed out waiting for its line. Other callers then do not wait until the queue has been emptied. */
+    private boolean lagging;
 
     private boolean dropping;
     private boolean stopped;
 
-    // Not reported yet.
+    // The dropped lines that have not been reported yet.
     private long droppedOrdinary;
     private long droppedAudit;
 
@@ -114,7 +120,10 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
         addFrequent(new Job(write, bytes), DroppedLines.AUDIT, events.size());
     }
 
-    /** Returns the approximate heap of the event. The text counts twice, for the arguments that it was made of. */
+    /**
+     * Prepares the event for another thread, and returns its approximate heap usage. The text counts twice, to cover the arguments
+     * from which it was formatted.
+     */
     private static long prepare(ILoggingEvent event) {
         event.prepareForDeferredProcessing();
         String text = event.getFormattedMessage();
@@ -131,8 +140,8 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
             }
             add(job);
             long number = jobsDone + queue.size();
-            if (!behind && !await(() -> jobsDone >= number, SLICES_FOR_WRITING)) {
-                behind = true;
+            if (!lagging && !await(() -> jobsDone >= number, SLICES_FOR_WRITING)) {
+                lagging = true;
             }
         }
     }
@@ -170,7 +179,10 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
         }
     }
 
-    /** Returns false if the condition is still false after that many slices. An interrupt ends no wait, and is kept. */
+    /**
+     * Returns false if the condition is still false after that many slices. An interrupt does not end the wait, and the thread keeps
+     * its interrupt status.
+     */
     private boolean await(BooleanSupplier condition, long slices) {
         boolean interrupted = false;
         long sliceEndNanos = 0;
@@ -205,7 +217,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
             for (Job job = next(); job != null; job = next()) {
                 try {
                     job.write.run();
-                } catch (RuntimeException | Error failed) { // The log never ends a server, and later lines may succeed.
+                } catch (RuntimeException | Error failed) { // Logging is never fatal, and later lines may succeed.
                     addError("Appender [" + getName() + "] failed to append", failed);
                 }
                 onDone();
@@ -219,7 +231,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     private Job next() throws InterruptedException {
         synchronized (queue) {
             while (queue.isEmpty() && !stopped) {
-                behind = false;
+                lagging = false;
                 queue.wait();
             }
             return queue.peek();
