@@ -15,12 +15,12 @@ import java.util.function.Consumer;
  */
 public record Machine(Disk disk, ServerClock clock, Consumer<Channel> clientWires, Consumer<Channel> memberWires) {
 
-    /** This one, with another disk. */
+    /** Returns the real machine with a different disk. */
     public static Machine with(Disk disk) {
         return new Machine(disk, ServerClock.REAL, wire -> {}, wire -> {});
     }
 
-    /** This one. */
+    /** Returns the real disk, clock and network. */
     public static Machine real() {
         return with(new FileDisk());
     }

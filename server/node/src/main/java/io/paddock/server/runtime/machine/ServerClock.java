@@ -4,12 +4,12 @@ import io.paddock.server.session.connection.ShardClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The clock for sessions, TTLs, containers and the times in a {@code Stat}. The health checks also use it to measure
- * stalls. Timeouts between the servers of an ensemble always use the machine's real clock. Any thread.
+ * The clock for sessions, TTLs, containers and the times in a {@code Stat}. The health checks also use it to measure stalls. Timeouts
+ * between the servers of an ensemble always use the machine's real clock. Thread-safe.
  */
 public interface ServerClock extends ShardClock {
 
-    /** That of the machine. */
+    /** The machine's real clock. */
     ServerClock REAL = new ServerClock() {
         @Override
         public long nowMs(long machineNanos) {
@@ -23,9 +23,9 @@ public interface ServerClock extends ShardClock {
     };
 
     /**
-     * Monotonic milliseconds.
+     * Returns the monotonic time in milliseconds.
      *
-     * @param machineNanos what {@link System#nanoTime} has just answered: who asks has read it anyway
+     * @param machineNanos a current result of {@link System#nanoTime}, which the caller has read anyway
      */
     @Override
     long nowMs(long machineNanos);
@@ -40,7 +40,7 @@ public interface ServerClock extends ShardClock {
         return System.nanoTime();
     }
 
-    /** Milliseconds since 1970. */
+    /** Returns the milliseconds since 1970. */
     @Override
     long wallMs();
 }
