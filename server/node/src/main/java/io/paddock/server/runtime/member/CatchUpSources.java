@@ -29,11 +29,14 @@ final class CatchUpSources {
 
     private static final Logger LOG = LoggerFactory.getLogger(CatchUpSources.class);
 
-    /** A log is passed over at many times the pace at which a learner takes a tree. */
+    /**
+     * The log that is scanned may be this many times the size of a snapshot, because scanning is much faster than sending a snapshot
+     * to a learner.
+     */
     private static final long FILE_TO_SNAPSHOT = 4;
 
-    /** Of the silence that a learner bears, the part that may go into the search. */
-    private static final long SILENCE_SHARE = 4;
+    /** The search may take the learner's timeout divided by this number. */
+    private static final long SEARCH_TIMEOUT_DIVISOR = 4;
 
     private final MemoryBudget memory;
     private final CatchUpLog log;
@@ -44,46 +47,47 @@ final class CatchUpSources {
         this.memory = memory;
         this.log = log;
         this.sizeFactor = config.storage().snapshotSizeFactor();
-        long silenceMs = (long) config.sessions().tickMs() * config.ensemble().initLimit();
-        this.searchNanosMax = TimeUnit.MILLISECONDS.toNanos(silenceMs / SILENCE_SHARE);
+        long timeoutMs = (long) config.sessions().tickMs() * config.ensemble().initLimit();
+        this.searchNanosMax = TimeUnit.MILLISECONDS.toNanos(timeoutMs / SEARCH_TIMEOUT_DIVISOR);
     }
 
     /** Takes ownership of the capture. */
     SnapshotSource tree(TreeCapture capture) {
-        return new OfTree(capture);
+        return new TreeSource(capture);
     }
 
     /**
-     * Takes ownership of the capture.
+     * Returns a source that sends the missing transactions from the log if it can, and otherwise a snapshot. Takes ownership of the
+     * capture.
      *
-     * @param treeBytes what its tree takes of the heap, about
-     * @param snapshotBytes what it would take on the link, about
-     * @param chosen is told by the helper whether it is the log
+     * @param treeBytes the approximate heap usage of the captured tree
+     * @param snapshotBytes the approximate size of its snapshot on the network
+     * @param chosen called by the helper thread with true for the log, and false for a snapshot
      */
     SnapshotSource logOrTree(
             long link,
-            MissingTxnRange lack,
+            MissingTxnRange missing,
             TreeCapture capture,
             long treeBytes,
             long snapshotBytes,
             Consumer<Boolean> chosen) {
         LogDiff.Limits limits = limits(snapshotBytes, memory.logDiffBytes(treeBytes));
-        return new OfTree(capture) {
+        return new TreeSource(capture) {
             @Override
             public boolean tryWriteInstead(OutputStream out) throws IOException {
                 capture.readOnce(
                         memory.treeAndTransferBytes(),
-                        memory.snapshotCopyBytes()); // From here on it knows how much room it may take.
-                LogDiff diff = tryFind(link, lack, limits, capture);
+                        memory.snapshotCopyBytes()); // Sets the capture's memory limit before the search.
+                LogDiff diff = tryFind(link, missing, limits, capture);
                 chosen.accept(diff != null);
                 if (diff == null) {
                     return false;
                 }
-                close(); // What is replaced from here on need not stay in the heap.
+                close(); // Release the capture, so that it no longer retains old versions of znodes.
                 LOG.info(
                         "Sending a learner {} transactions from the log, up to {}",
-                        lack.count(),
-                        Zxid.toHex(lack.end()));
+                        missing.count(),
+                        Zxid.toHex(missing.end()));
                 diff.sendTo(sink(out));
                 return true;
             }
@@ -93,22 +97,22 @@ final class CatchUpSources {
     /** Sends a part of the log, or nothing; see {@code EnsembleEffects.sendLogPart}. */
     SnapshotSource logPart(
             long link,
-            MissingTxnRange lack,
+            MissingTxnRange missing,
             long learnerBytes,
             boolean established,
             long treeBytes,
             long snapshotBytes) {
-        // Half, because the final DIFF must hold a part and the writes that come meanwhile.
+        // Half, because the final DIFF must hold a part and the writes that arrive meanwhile.
         LogDiff.Limits limits = limits(snapshotBytes, Math.min(learnerBytes, memory.logDiffBytes(treeBytes) / 2));
         return new SnapshotSource() {
             @Override
             public boolean tryWriteInstead(OutputStream out) throws IOException {
-                LogPart part = tryFindPart(link, lack, limits);
+                LogPart part = tryFindPart(link, missing, limits);
                 if (part != null) {
                     LOG.atLevel(part.isFirst() ? Level.INFO : Level.DEBUG)
                             .log(
                                     "A learner lacks {} transactions. Sending them from the log in parts, starting with {}",
-                                    lack.count(),
+                                    missing.count(),
                                     part.count());
                     part.sendTo(sink(out), established);
                 }
@@ -125,10 +129,10 @@ final class CatchUpSources {
         };
     }
 
-    private LogPart tryFindPart(long link, MissingTxnRange lack, LogDiff.Limits limits) {
+    private LogPart tryFindPart(long link, MissingTxnRange missing, LogDiff.Limits limits) {
         long startNanos = System.nanoTime();
         try {
-            return log.tryFindPart(link, lack, limits, () -> System.nanoTime() - startNanos < searchNanosMax);
+            return log.tryFindPart(link, missing, limits, () -> System.nanoTime() - startNanos < searchNanosMax);
         } catch (IOException | UncheckedIOException e) {
             LOG.debug("Cannot send a part of the log", e); // The search for a DIFF follows, and logs its reason.
             return null;
@@ -137,7 +141,7 @@ final class CatchUpSources {
 
     private LogDiff.Limits limits(long snapshotBytes, long heapBytes) {
         long sentBytes =
-                sizeFactor == 0 ? Long.MAX_VALUE : (long) (sizeFactor * (double) snapshotBytes); // As in release 3.9.
+                sizeFactor == 0 ? Long.MAX_VALUE : (long) (sizeFactor * (double) snapshotBytes); // As in ZooKeeper 3.9.
         return new LogDiff.Limits(sentBytes, heapBytes, FILE_TO_SNAPSHOT * snapshotBytes);
     }
 
@@ -150,13 +154,16 @@ final class CatchUpSources {
         };
     }
 
-    /** The capture costs the heap what is replaced meanwhile. */
-    private LogDiff tryFind(long link, MissingTxnRange lack, LogDiff.Limits limits, TreeCapture capture) {
+    /**
+     * Checks the capture's memory limit during the search, because the capture retains the old version of each znode that changes
+     * meanwhile.
+     */
+    private LogDiff tryFind(long link, MissingTxnRange missing, LogDiff.Limits limits, TreeCapture capture) {
         long startNanos = System.nanoTime();
         String why =
                 "they exceed snapshotSizeFactor or the available heap, or their log file is much larger than a snapshot";
         try {
-            LogDiff diff = log.tryFindDiff(link, lack, limits, () -> {
+            LogDiff diff = log.tryFindDiff(link, missing, limits, () -> {
                 capture.requireRoom();
                 return System.nanoTime() - startNanos < searchNanosMax;
             });
@@ -166,15 +173,15 @@ final class CatchUpSources {
         } catch (IOException | UncheckedIOException e) {
             why = e.getMessage();
         }
-        LOG.info("Sending a learner a snapshot instead of {} transactions: {}", lack.count(), why);
+        LOG.info("Sending a learner a snapshot instead of {} transactions: {}", missing.count(), why);
         return null;
     }
 
-    private class OfTree implements SnapshotSource {
+    private class TreeSource implements SnapshotSource {
         /** Null once it is closed. */
         private TreeCapture capture;
 
-        OfTree(TreeCapture capture) {
+        TreeSource(TreeCapture capture) {
             this.capture = capture;
         }
 

@@ -18,7 +18,7 @@ final class DiskBacklogBudget {
         this.memory = memory;
     }
 
-    /** A leader's tree of that size is in the heap too, or is being made, until {@link #onTreeSaved}. */
+    /** Counts a second tree of this size, received from the leader or still loading, until {@link #onTreeSaved}. */
     void onTreeReceived(long treeBytes) {
         nextTreeBytes = treeBytes;
     }

@@ -33,7 +33,7 @@ final class EnsembleMember implements RunMode {
     private final long sid;
     private final ReplicaThread replicaThread;
     private final ServingPeriods periods;
-    private final MembershipStore memory;
+    private final MembershipStore membership;
     private final SoleMemberRestoration restoration;
     private final MemberQueries queries;
     private final Staleness staleness;
@@ -53,8 +53,8 @@ final class EnsembleMember implements RunMode {
         this.sid = config.serverId();
         this.replicaThread = parts.replicaThread();
         this.periods = parts.clients().periods();
-        this.memory = new MembershipStore(config.ensemble());
-        this.restoration = new SoleMemberRestoration(parts, memory::current);
+        this.membership = new MembershipStore(config.ensemble());
+        this.restoration = new SoleMemberRestoration(parts, membership::current);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered));
         RecordedVoters voters = parts.database().keeper().loadVoters(recovered.tree());
@@ -75,9 +75,9 @@ final class EnsembleMember implements RunMode {
         long dataAgeMs =
                 recovered.newestTimeMs() == 0 ? 0 : parts.machine().clock().wallMs() - recovered.newestTimeMs();
         this.staleness = new Staleness(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), dataAgeMs);
-        // The network has threads, so it comes after the steps that can fail.
-        this.network = new PeerNetwork(parts, memory, times, storage::tryAccept);
-        this.queries = new MemberQueries(parts, memory, network.port(), times, staleness);
+        // The network has threads, so it is created after the steps that can fail.
+        this.network = new PeerNetwork(parts, membership, times, storage::tryAccept);
+        this.queries = new MemberQueries(parts, membership, network.port(), times, staleness);
         this.reports = new RoleReports(parts, roleLog, times, queries.gauges());
         this.replica = new Replica(
                 recovered.tree(),
@@ -107,7 +107,7 @@ final class EnsembleMember implements RunMode {
 
     private void onJoined(EnsembleRole role) {
         if (!warmedUp && role instanceof Following) {
-            RoleRehearsal.begin(); // A follower has time for it now, and none when it takes over.
+            RoleRehearsal.begin(); // A follower has time to warm up; a new leader does not.
         }
         warmedUp = true;
         storage.onJoined(role);
@@ -126,7 +126,7 @@ final class EnsembleMember implements RunMode {
         LOG.info(
                 "Member {} of the ensemble {}, last zxid {}: looking for a leader",
                 sid,
-                memory.current().peers().stream().map(Peer::sid).toList(),
+                membership.current().peers().stream().map(Peer::sid).toList(),
                 Zxid.toHex(replica.tree().lastZxid()));
     }
 

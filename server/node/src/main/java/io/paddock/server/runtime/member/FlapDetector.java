@@ -4,58 +4,58 @@ import io.paddock.server.metrics.LogLimiter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that this member flaps: it joins one leader in one epoch and loses it at once, again and again. Two servers
- * with the same number throw each other out like that, for ever, and only the leader sees why. Owned by the replica
+ * Detects that this server flaps: it repeatedly joins the same leader in the same epoch, and loses the connection soon after. Two
+ * servers with the same id displace each other like that indefinitely, and only the leader can see the cause. Owned by the replica
  * thread.
  */
 final class FlapDetector {
 
-    /** So many are no chance. */
-    private static final int MANY = 4;
+    /** This many short connections in a row are not a coincidence. */
+    private static final int FLAPS_MIN = 4;
 
     private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private boolean stays;
+    private boolean joined;
     private long leader;
     private long epoch;
     private long sinceNanos;
     private int inARow;
-    private final LogLimiter many = new LogLimiter(60, "");
+    private final LogLimiter warnings = new LogLimiter(60, "");
 
     void begin(long withLeader, long inEpoch, long nowNanos) {
         if (withLeader != leader || inEpoch != epoch) {
-            forget();
+            reset();
         }
-        stays = true;
+        joined = true;
         leader = withLeader;
         epoch = inEpoch;
         sinceNanos = nowNanos;
     }
 
-    /** Does nothing if none has begun. */
+    /** Records the loss of the leader. Does nothing if this server had not joined one. */
     void end(long nowNanos) {
-        if (stays) {
-            stays = false;
+        if (joined) {
+            joined = false;
             if (nowNanos - sinceNanos < SHORT_NANOS) {
                 inARow++;
             } else {
-                forget();
+                reset();
             }
         }
     }
 
-    private void forget() {
+    private void reset() {
         inARow = 0;
-        many.reset();
+        warnings.reset();
     }
 
-    /** Whether each of them would be one line too many. */
+    /** Returns true if the server flaps, so that its role changes should not be logged one by one. */
     boolean isFlapping() {
-        return inARow >= MANY;
+        return inARow >= FLAPS_MIN;
     }
 
-    /** Whether it is time to say that they are many; says so once a minute. */
+    /** Returns true if a warning about the flapping is due, which is at most once a minute. */
     boolean toBeTold(long nowNanos) {
-        return isFlapping() && many.tryLog(nowNanos) != null;
+        return isFlapping() && warnings.tryLog(nowNanos) != null;
     }
 }

@@ -54,7 +54,7 @@ final class MemberEffects implements PeerWorld {
         this.wrongData = new WrongData(parts.database().keeper(), replicaThread.counters(), parts.onFailure());
     }
 
-    // The role.
+    // Effects on the role.
 
     @Override
     public void transition(EnsembleRole from, EnsembleRole to) {
@@ -126,7 +126,7 @@ final class MemberEffects implements PeerWorld {
         replicaThread.driver().runExclusive(change);
     }
 
-    // The network.
+    // Effects on the network.
 
     @Override
     public void dial(long to) {
@@ -162,20 +162,20 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
-    public void sendLackOrSnapshot(long link, MissingTxnRange lack, long label) {
+    public void sendLackOrSnapshot(long link, MissingTxnRange missing, long label) {
         Replica replica = replicaThread.replica();
         TreeCapture capture = replica.captureCommitted();
         Consumer<Boolean> counted = fromLog -> replicaThread.post(fromLog ? times::sentDiff : times::sentSnapshot);
-        SnapshotSource source =
-                catchUps.logOrTree(link, lack, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted);
+        SnapshotSource source = catchUps.logOrTree(
+                link, missing, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted);
         network.port().sendSnapshot(link, label, source);
     }
 
     @Override
-    public void sendLogPart(long link, MissingTxnRange lack, long heapBytes, boolean established) {
+    public void sendLogPart(long link, MissingTxnRange missing, long heapBytes, boolean established) {
         Replica replica = replicaThread.replica();
         SnapshotSource source = catchUps.logPart(
-                link, lack, heapBytes, established, replica.tree().heapBytes(), replica.snapshotBytes());
+                link, missing, heapBytes, established, replica.tree().heapBytes(), replica.snapshotBytes());
         network.port().sendSnapshot(link, 0, source);
     }
 
@@ -189,7 +189,7 @@ final class MemberEffects implements PeerWorld {
         network.catchUp(link);
     }
 
-    // The disk.
+    // Effects on the disk.
 
     @Override
     public void append(Proposal proposal) {

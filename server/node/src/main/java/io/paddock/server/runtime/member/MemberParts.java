@@ -25,10 +25,10 @@ import io.paddock.server.zab.wire.Proposal;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** What a member of an ensemble begins with, as its configuration and the history that was found have it. */
+/** Builds the initial state of an ensemble member from its configuration and its recovered history. */
 final class MemberParts {
 
-    /** A Java property, for whoever wants to see the end of an epoch without four billion writes. */
+    /** A system property that limits the zxids per epoch, to test zxid rollover without four billion writes. */
     private static final String EPOCH_NUMBERS = "paddock.epochNumbers";
 
     private MemberParts() {}
@@ -66,7 +66,7 @@ final class MemberParts {
                 memory.commitLogBytes(),
                 recovered.tailBase(),
                 recovered.tail().stream().map(Proposal::toBeSent).toList());
-        // One with a promise has been somebody before.
+        // A server that has accepted an epoch is not new, even if it has no data.
         History history = recovered.fresh() && epochs.accepted() == 0
                 ? History.fresh(recent)
                 : new History(epochs.accepted(), epochs.current(), recovered.lastZxid(), recent);
@@ -91,7 +91,7 @@ final class MemberParts {
                 : Configuration.fixed(member.ensemble());
     }
 
-    private static PeerSaslService logins(ServerConfig config, Supplier<Collection<String>> hosts) {
+    private static PeerSaslService sasl(ServerConfig config, Supplier<Collection<String>> hosts) {
         SaslConfig sasl = config.sasl();
         if (sasl.peers() == null) {
             return null;
@@ -100,9 +100,10 @@ final class MemberParts {
     }
 
     /**
-     * Throws {@link io.paddock.server.auth.AuthSetupFailure} if servers are to log in to each other in a way that cannot work.
+     * Returns the options of the peer ports. Throws {@link io.paddock.server.auth.AuthSetupFailure} if SASL between servers is
+     * misconfigured.
      *
-     * @param hosts of the members, as they are now
+     * @param hosts supplies the current hosts of the members
      */
     static PeerPortOptions port(ServerConfig config, MemoryBudget memory, Supplier<Collection<String>> hosts) {
         EnsembleConfig member = config.ensemble();
@@ -121,6 +122,6 @@ final class MemberParts {
                 memory.learnerQueueBytes(),
                 member.catchUpBytesMax() > 0 ? member.catchUpBytesMax() : memory.catchUpQueueBytes(),
                 memory.observerSyncBytes(),
-                logins(config, hosts));
+                sasl(config, hosts));
     }
 }

@@ -42,7 +42,7 @@ final class MemberQueries implements MemberView {
     private final long sid;
     private final boolean hasObserverMasters;
     private final ReplicaThread replicaThread;
-    private final MembershipStore memory;
+    private final MembershipStore membership;
     private final PeerPort port;
     private final RoleTimes times;
     private final RoleGauges gauges;
@@ -51,14 +51,14 @@ final class MemberQueries implements MemberView {
     /** Null before the first query. Any thread reads and writes it. */
     private volatile Cached cached;
 
-    MemberQueries(ServerParts parts, MembershipStore memory, PeerPort port, RoleTimes times, Staleness staleness) {
+    MemberQueries(ServerParts parts, MembershipStore membership, PeerPort port, RoleTimes times, Staleness staleness) {
         this.sid = parts.config().serverId();
         this.hasObserverMasters = parts.config().ensemble().observers().hasMasters();
         this.replicaThread = parts.replicaThread();
-        this.memory = memory;
+        this.membership = membership;
         this.port = port;
         this.times = times;
-        this.gauges = new RoleGauges(parts.metrics(), sid, memory::current, this::followership, this::lag);
+        this.gauges = new RoleGauges(parts.metrics(), sid, membership::current, this::followership, this::lag);
         this.staleness = staleness;
         parts.metrics().optionalGauge(Metric.OBSERVER_LAG_MS, this::observerLagMs, ms -> ms);
     }
@@ -72,28 +72,28 @@ final class MemberQueries implements MemberView {
         if (last != null && System.nanoTime() - last.atNanos < FOLLOWERSHIP_AGE_NANOS_MAX) {
             return last.followership;
         }
-        Followership now = ask(EnsembleRole::followership, Followership.NONE);
+        Followership now = query(EnsembleRole::followership, Followership.NONE);
         cached = new Cached(now, System.nanoTime());
         return now;
     }
 
     private long lag() {
-        return ask(role -> role instanceof InSync learner ? learner.behind() : 0L, UNKNOWN_LAG);
+        return query(role -> role instanceof InSync learner ? learner.behind() : 0L, UNKNOWN_LAG);
     }
 
     @Override
     public Ensemble members() {
-        return memory.current();
+        return membership.current();
     }
 
     @Override
     public EnsembleView ensemble() {
-        return ask(this::viewOf, null);
+        return query(this::viewOf, null);
     }
 
     @Override
     public HistoryReport history() {
-        return ask(role -> replicaThread.replica().historyReport(), null);
+        return query(role -> replicaThread.replica().historyReport(), null);
     }
 
     private EnsembleView viewOf(EnsembleRole role) {
@@ -165,7 +165,7 @@ final class MemberQueries implements MemberView {
 
     @Override
     public List<LearnerView> learnerConnections() {
-        return ask(role -> port.learnerLinks(), List.of());
+        return query(role -> port.learnerLinks(), List.of());
     }
 
     @Override
@@ -178,7 +178,7 @@ final class MemberQueries implements MemberView {
         port.endLearner(learner, "closed by an operator");
     }
 
-    /** After the timeout the command is not carried out, because the operator was told that it failed. */
+    /** After the timeout the command is not executed, because the operator has already received a failure. */
     @Override
     public boolean tryObserveThrough(long master) {
         CompletableFuture<Boolean> moved = new CompletableFuture<>();
@@ -187,7 +187,7 @@ final class MemberQueries implements MemberView {
         return moved.completeOnTimeout(false, TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
     }
 
-    private <T> T ask(Function<EnsembleRole, T> query, T onTimeout) {
+    private <T> T query(Function<EnsembleRole, T> query, T onTimeout) {
         return replicaThread
                 .ask(replica -> query.apply(replica.role()))
                 .completeOnTimeout(onTimeout, TIMEOUT_MS, TimeUnit.MILLISECONDS)

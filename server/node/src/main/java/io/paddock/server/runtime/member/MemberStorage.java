@@ -42,7 +42,7 @@ final class MemberStorage {
     private final LearnerSpace diskSpace;
     private final DiskBacklogBudget backlog;
 
-    /** As of the last change of role. Read by the thread that receives a snapshot. */
+    /** The tree's heap usage at the last role change. Read by the thread that receives a snapshot. */
     private volatile long treeBytes;
 
     MemberStorage(ServerParts parts, History history) {
@@ -65,7 +65,10 @@ final class MemberStorage {
                 (spoolsSnapshot() ? onDisk : inHeap).read(stream, hashSeed, zxid, recordBytesMax);
     }
 
-    /** Without disk space for a spool, the heap takes a second tree as long as one of the same size would fit. Any thread. */
+    /**
+     * Returns true if a snapshot should be spooled to disk. If the disk has no space for that, the snapshot goes into the heap,
+     * provided that a second tree of the current size fits. Any thread may call this.
+     */
     private boolean spoolsSnapshot() {
         return treeBytes > (diskSpace.spoolFits() ? 1 : 2) * budget.secondTreeBytes();
     }
@@ -102,7 +105,7 @@ final class MemberStorage {
 
     void append(Proposal proposal) {
         diskSpace.onAppended(proposal.bytes());
-        replicaThread.driver().append(proposal.toBeSent()); // The disk may keep it long after it was applied.
+        replicaThread.driver().append(proposal.toBeSent()); // It may wait for the disk long after it was applied.
     }
 
     void persistVoters(RecordedVoters voters) {

@@ -15,11 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the current members of the ensemble, writes them to the files that the next start reads, and reports them to
- * operators.
+ * Holds the current members of the ensemble, writes them to the files that the next start reads, and reports them to operators.
  *
- * <p>A leader whose own line says 0.0.0.0 may spread that line, if it is ZooKeeper or an earlier release. This server
- * then keeps the host that it knew for that member, because it needs the host to connect and to check certificates.
+ * <p>A leader that runs ZooKeeper or an earlier Paddock release may distribute its own {@code server.N} line with the host 0.0.0.0.
+ * This server then keeps the host that it knew for that member, because it needs the host to connect and to check certificates.
  *
  * <p>Changed by the replica thread.
  */
@@ -41,26 +40,27 @@ final class MembershipStore {
         this.proposed = config.proposed();
     }
 
-    /** Those in force. Any thread. */
+    /** Returns the active members. Any thread may call this. */
     Ensemble current() {
         return current;
     }
 
-    /** Where members are, and those that are proposed. Any thread. */
+    /** Returns the hosts of the current and the proposed members. Any thread may call this. */
     Collection<String> hosts() {
         Set<String> hosts = new LinkedHashSet<>(current.hosts());
         hosts.addAll(proposed.hosts());
         return hosts;
     }
 
-    /** The proposed members; the same as {@link #current} if none are proposed. Any thread. */
+    /** Returns the proposed members, or the same as {@link #current} if none are proposed. Any thread may call this. */
     Ensemble proposed() {
         return proposed;
     }
 
     /**
-     * Records a change. A server that serves leaves the file of proposed members to the log thread, so that a stalled disk does not stop its heartbeats.
-     * The file is still on disk before the proposal, which reaches the log only at the end of the replica's step.
+     * Records a change. While the server is serving, the log thread writes the file of proposed members, so that a stalled disk does
+     * not stop its heartbeats. The file is still on disk before the proposal, which reaches the log only at the end of the replica's
+     * step.
      */
     void remember(Configuration members, boolean serves, Executor logThread) {
         Ensemble nextCurrent = members.current().withHostsOf(current).withHostsOf(proposed);

@@ -22,7 +22,7 @@ final class OracleFile implements BooleanSupplier {
     private static final int BYTES_MAX = 65_536;
 
     private final Path file;
-    private String told = "";
+    private String lastLogged = "";
 
     OracleFile(Path file) {
         this.file = file;
@@ -39,19 +39,20 @@ final class OracleFile implements BooleanSupplier {
         } catch (IOException unreadable) {
             return refuse("cannot be read (" + unreadable + ")");
         }
-        tell("contains 1: this server continues without the other, so acknowledged writes are on one disk only");
+        logIfChanged(
+                "contains 1: this server continues without the other, so acknowledged writes are on one disk only");
         return true;
     }
 
     private boolean refuse(String why) {
-        tell(why + ": this server waits for the other");
+        logIfChanged(why + ": this server waits for the other");
         return false;
     }
 
-    private void tell(String answer) {
-        if (!answer.equals(told)) {
-            told = answer;
-            LOG.warn("The other voter is unreachable, and the oracle file {} {}", file, answer);
+    private void logIfChanged(String result) {
+        if (!result.equals(lastLogged)) {
+            lastLogged = result;
+            LOG.warn("The other voter is unreachable, and the oracle file {} {}", file, result);
         }
     }
 }

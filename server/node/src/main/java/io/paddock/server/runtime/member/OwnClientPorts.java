@@ -20,7 +20,7 @@ final class OwnClientPorts {
     /** Null if there is no configuration file. */
     private final MemberFiles files;
 
-    /** Changes follow each other, however long a name takes. */
+    /** The latest change. Changes are chained, so that they apply in order however long a DNS lookup takes. */
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     OwnClientPorts(ClientListeners listeners, MemberFiles files) {
@@ -29,10 +29,12 @@ final class OwnClientPorts {
     }
 
     /**
-     * When the files have been written. A line without any port changes nothing, as in ZooKeeper.
+     * Applies a change of this server's line. Call after the configuration files have been written. A line without any client port
+     * changes nothing, as in ZooKeeper.
      *
-     * @param before null if this server was no member, as the next one
-     * @param helper may wait for the name service
+     * @param before the previous line; null if this server was not a member
+     * @param now the new line; null if this server is not a member
+     * @param helper an executor that may block on DNS
      */
     void onLine(Peer before, Peer now, Executor helper) {
         if (now == null || now.equals(before) || (now.client() == null && now.secureClient() == null)) {
@@ -46,16 +48,17 @@ final class OwnClientPorts {
         last = last.thenRunAsync(change, helper);
     }
 
-    /** @param inFile a key of the configuration opens this port without the line */
+    /** @param inFile true if a key in the configuration file opens this port independently of the line */
     private static UnaryOperator<InetSocketAddress> next(
             Peer.ClientAddress before, Peer.ClientAddress now, boolean inFile) {
         if (now == null) {
-            // A port that the line has named goes with it, also if the file could not be rewritten.
+            // If the previous line set this port, close it, even if the file could not be rewritten.
             return at -> before == null && inFile ? at : null;
         }
-        InetSocketAddress there = new InetSocketAddress(now.host(), now.port());
-        // A line that says the port for the first time mostly means where clients are.
+        InetSocketAddress inLine = new InetSocketAddress(now.host(), now.port());
+        // A line that names the port for the first time usually describes the open socket, so keep that socket if the
+        // port is the same.
         boolean moved = before != null && !now.equals(before);
-        return at -> moved || at == null || at.getPort() != now.port() ? there : at;
+        return at -> moved || at == null || at.getPort() != now.port() ? inLine : at;
     }
 }

@@ -41,16 +41,16 @@ final class PeerNetwork implements PeerEvents {
     private final OwnClientPorts clientPorts;
     private final PeerPort port;
 
-    /** Trees that were received, by link, until they are saved. */
+    /** The received snapshots by link, until they are saved. */
     private final Map<Long, ReceivedSnapshot> received = new HashMap<>();
 
-    /** Links that were dialled and have not ended. A dial that was given up may still bring one beside the one in use. */
+    /** The open outgoing links. An abandoned connection attempt may still succeed, so there can be more than the link in use. */
     private final Set<Long> dialledLinks = new HashSet<>();
 
-    /** Packets, and what was told behind them, since the port began to look at its connections. */
+    /** The packets of the current poll, and the events that followed them. */
     private List<Runnable> burst = new ArrayList<>();
 
-    /** @param diskAccepts whether this server can store a transaction of so many bytes from its leader */
+    /** @param diskAccepts tests whether this server can store a transaction of the given size from its leader */
     PeerNetwork(ServerParts parts, MembershipStore members, RoleTimes times, IntPredicate diskAccepts)
             throws IOException {
         ServerConfig config = parts.config();
@@ -81,7 +81,7 @@ final class PeerNetwork implements PeerEvents {
         return parts.config().ensemble().observers();
     }
 
-    /** Ends the link to the leader and returns false if the disk cannot take the transaction. */
+    /** Closes the link to the leader and returns false if the disk has no space for the transaction. */
     private boolean admits(long link, QuorumPacket transaction) {
         if (diskAccepts.test(transaction.data().length)) {
             return true;
@@ -124,24 +124,24 @@ final class PeerNetwork implements PeerEvents {
     }
 
     void catchUp(long link) {
-        port.catchUp(() -> tell(() -> replica().participation().onCaughtUp(link)));
+        port.catchUp(() -> post(() -> replica().participation().onCaughtUp(link)));
     }
 
     // Events of the port.
 
     @Override
     public void onNotification(long from, Notification notification) {
-        tell(() -> replica().participation().onNotification(from, notification));
+        post(() -> replica().participation().onNotification(from, notification));
     }
 
     @Override
     public void onReachable(long peer, boolean reachable) {
-        tell(() -> replica().participation().onReachable(peer, reachable));
+        post(() -> replica().participation().onReachable(peer, reachable));
     }
 
     @Override
     public void onLinked(long link, long dialled) {
-        tell(() -> {
+        post(() -> {
             if (dialled != EnsembleRole.INBOUND) {
                 dialledLinks.add(link);
             }
@@ -151,12 +151,12 @@ final class PeerNetwork implements PeerEvents {
 
     @Override
     public void onDialFailed() {
-        tell(() -> replica().participation().onDialFailed());
+        post(() -> replica().participation().onDialFailed());
     }
 
     @Override
     public void onUnlinked(long link, String why) {
-        tell(() -> {
+        post(() -> {
             discard(link);
             replica().participation().onUnlinked(link, why);
         });
@@ -164,14 +164,14 @@ final class PeerNetwork implements PeerEvents {
 
     @Override
     public void onPartMoved(long link) {
-        tell(() -> replica().participation().onPartMoved(link));
+        post(() -> replica().participation().onPartMoved(link));
     }
 
     @Override
     public void onPacket(long link, QuorumPacket packet, ReceivedSnapshot snapshot) {
         burst.add(() -> {
             if (snapshot != null && !dialledLinks.contains(link)) {
-                snapshot.discard(); // The link was ended while it was on its way.
+                snapshot.discard(); // The link was closed while the snapshot was in flight.
                 return;
             } else if (snapshot != null) {
                 received.put(link, snapshot);
@@ -190,7 +190,7 @@ final class PeerNetwork implements PeerEvents {
                 && (type == PacketType.PROPOSAL || type == PacketType.INFORM || type == PacketType.INFORM_AND_ACTIVATE);
     }
 
-    /** One entry, however many they are: all of it is done in the next step, before more is read. */
+    /** Posts all events of the burst as one mailbox entry. The next step processes all of them before more is read. */
     @Override
     public void onBurstEnd() {
         if (!burst.isEmpty()) {
@@ -200,8 +200,8 @@ final class PeerNetwork implements PeerEvents {
         }
     }
 
-    /** Behind the packets that came before. */
-    private void tell(Runnable event) {
+    /** Posts an event, in order after the packets that arrived before it. */
+    private void post(Runnable event) {
         if (burst.isEmpty()) {
             parts.replicaThread().post(event);
         } else {
@@ -209,12 +209,12 @@ final class PeerNetwork implements PeerEvents {
         }
     }
 
-    /** The link has ended, here or there: what is still on its way over it is nobody's. */
+    /** Forgets a link that either side has closed, and discards its unsaved snapshot. */
     private void discard(long link) {
         dialledLinks.remove(link);
-        ReceivedSnapshot untaken = received.remove(link);
-        if (untaken != null) {
-            untaken.discard();
+        ReceivedSnapshot unsaved = received.remove(link);
+        if (unsaved != null) {
+            unsaved.discard();
         }
     }
 }

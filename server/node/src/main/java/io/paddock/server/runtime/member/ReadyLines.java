@@ -13,45 +13,45 @@ final class ReadyLines {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadyLines.class);
 
-    /** What a standalone server calls itself, whatever its {@code myid} says. */
+    /** The id that a standalone server logs, regardless of its {@code myid}. */
     private static final long STANDALONE_ID = 0;
 
     private final ServerConfig config;
-    private boolean auditTold;
+    private boolean auditLogged;
 
     ReadyLines(ServerConfig config) {
         this.config = config;
     }
 
-    /** A standalone server takes requests. */
+    /** Logs that a standalone server accepts requests. */
     void alone() {
-        decides(STANDALONE_ID);
-        tellOfAudit();
+        logPrepProcessorStarted(STANDALONE_ID);
+        logAuditStatus();
     }
 
-    /** A member has joined a quorum in that role, and its clients are served. */
+    /** Logs that this server has joined a quorum in this role and serves clients. */
     void member(Mode mode, long electionMs) {
         switch (mode) {
             case LEADER -> {
                 LOG.info("LEADING - LEADER ELECTION TOOK - {} MS", electionMs);
-                decides(config.serverId());
+                logPrepProcessorStarted(config.serverId());
             }
             case FOLLOWER -> LOG.info("FOLLOWING - LEADER ELECTION TOOK - {} MS", electionMs);
-            default -> {} // ZooKeeper's observers say nothing of the kind.
+            default -> {} // ZooKeeper's observers log no such line.
         }
-        tellOfAudit();
+        logAuditStatus();
     }
 
-    private void decides(long sid) {
+    private void logPrepProcessorStarted(long sid) {
         LOG.info(
                 "PrepRequestProcessor (sid:{}) started, reconfigEnabled={}",
                 sid,
                 config.features().reconfig());
     }
 
-    private void tellOfAudit() {
-        if (!auditTold) {
-            auditTold = true;
+    private void logAuditStatus() {
+        if (!auditLogged) {
+            auditLogged = true;
             LOG.info("ZooKeeper audit is {}.", config.audit().enabled() ? "enabled" : "disabled");
         }
     }

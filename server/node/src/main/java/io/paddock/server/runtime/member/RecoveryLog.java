@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells operators what is left to do after a recovery. Owned by the replica thread, except for {@link #secondEnsembleServers}. */
+/** Logs what operators still have to do after a recovery. Owned by the replica thread, except for {@link #secondEnsembleServers}. */
 final class RecoveryLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryLog.class);
 
-    private static final String CURE =
+    private static final String REMEDY =
             "run paddock recover --join on the servers with the unwanted data (docs/runbooks/no-quorum.md)";
 
     private static final String UNDO_JOIN =
@@ -26,7 +26,7 @@ final class RecoveryLog {
     private final Supplier<DisasterRecovery> recovery;
     private volatile List<OtherHistories.Server> others = List.of();
 
-    /** As of the last step; null before the first. */
+    /** Whether the recovery had ended at the last step; null before the first step. */
     private Boolean hadEnded;
 
     RecoveryLog(Configuration configuration, Supplier<DisasterRecovery> recovery) {
@@ -34,7 +34,7 @@ final class RecoveryLog {
         this.recovery = recovery;
     }
 
-    void afterStep(List<OtherHistories.Server> heard) {
+    void afterStep(List<OtherHistories.Server> reported) {
         boolean hasEnded = recovery.get().hasEnded();
         if (hasEnded && Boolean.FALSE.equals(hadEnded)) {
             LOG.info(
@@ -42,30 +42,30 @@ final class RecoveryLog {
                     recovery.get().state().id().epoch());
         }
         hadEnded = hasEnded;
-        if (heard.equals(others)) {
+        if (reported.equals(others)) {
             return;
         }
         for (OtherHistories.Server server :
-                heard.stream().filter(each -> !others.contains(each)).toList()) {
+                reported.stream().filter(each -> !others.contains(each)).toList()) {
             if (server.serves()) {
-                LOG.error("A second ensemble is serving: {}. Stop one side, and {}", difference(server), CURE);
+                LOG.error("A second ensemble is serving: {}. Stop one side, and {}", difference(server), REMEDY);
             } else {
-                LOG.warn("Ignoring the votes of another recovery: {}. To end this, {}", difference(server), CURE);
+                LOG.warn("Ignoring the votes of another recovery: {}. To end this, {}", difference(server), REMEDY);
             }
         }
-        others = heard;
+        others = reported;
     }
 
-    /** Returns null if there are none. Any thread. */
+    /** Returns the number of servers that serve in a second ensemble, or null if there are none. Any thread may call this. */
     Long secondEnsembleServers() {
         long count = others.stream().filter(OtherHistories.Server::serves).count();
         return count == 0 ? null : count;
     }
 
-    /** Returns what may keep this server from finding a leader. */
+    /** Returns the reasons that may prevent this server from finding a leader. */
     List<String> obstacles() {
         List<String> obstacles = new ArrayList<>();
-        others.stream().findFirst().ifPresent(server -> obstacles.add(difference(server) + ", so " + CURE));
+        others.stream().findFirst().ifPresent(server -> obstacles.add(difference(server) + ", so " + REMEDY));
         Ensemble recorded = recovery.get().awaitedVoters();
         RecoveryState state = recovery.get().state();
         if (recovery.get().isSuperseded()) {

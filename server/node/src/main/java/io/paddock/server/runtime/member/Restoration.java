@@ -22,7 +22,7 @@ public abstract class Restoration {
         this.parts = parts;
     }
 
-    /** Returns the reason why this server cannot restore a snapshot, or null. Any thread. */
+    /** Returns the reason why this server cannot restore a snapshot, or null. Any thread may call this. */
     public String refusal() {
         return null;
     }
@@ -31,9 +31,10 @@ public abstract class Restoration {
     abstract void install(Tree given, CompletableFuture<Long> done);
 
     /**
-     * Begins it, on a thread of its own, and answers with the last zxid of the snapshot. Fails with an exception whose message says why.
+     * Starts the restore on a new thread. The future yields the snapshot's last zxid, or fails with an exception whose message gives
+     * the reason.
      *
-     * @param snapshot is removed in any case
+     * @param snapshot the snapshot file, which is deleted whether or not the restore succeeds
      */
     public CompletableFuture<Long> restore(Path snapshot) {
         CompletableFuture<Long> done = new CompletableFuture<>();

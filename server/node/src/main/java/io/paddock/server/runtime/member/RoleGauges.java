@@ -19,12 +19,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/**
- * The gauges that only a leader or a follower has (operations, section 11). Changed by the replica thread, asked by any.
- */
+/** The gauges that exist only in certain roles (operations, section 11). Updated by the replica thread, and read by any thread. */
 final class RoleGauges {
 
-    private static final List<Metric> OF_ROLES = List.of(
+    private static final List<Metric> ROLE_METRICS = List.of(
             Metric.LEARNERS,
             Metric.LAG,
             Metric.SYNCED_FOLLOWERS,
@@ -40,27 +38,27 @@ final class RoleGauges {
 
     private final Metrics metrics;
     private final Supplier<Followership> followership;
-    private final LongSupplier behind;
-    private final Set<Long> led = new ConcurrentSkipListSet<>();
+    private final LongSupplier lag;
+    private final Set<Long> knownLearners = new ConcurrentSkipListSet<>();
     private volatile boolean leads;
     private volatile int lastBytes = NONE;
     private volatile int minBytes = NONE;
     private volatile int maxBytes = NONE;
 
     /**
-     * @param sid of this server
-     * @param followership asked on any thread, only while this server leads or is an observer master
-     * @param behind the lag of this server, asked on any thread, only while it follows or observes
+     * @param sid this server's id
+     * @param followership called on any thread, only while this server leads or is an observer master
+     * @param lag supplies this server's lag; called on any thread, only while this server follows or observes
      */
     RoleGauges(
             Metrics metrics,
             long sid,
             Supplier<Ensemble> ensemble,
             Supplier<Followership> followership,
-            LongSupplier behind) {
+            LongSupplier lag) {
         this.metrics = metrics;
         this.followership = followership;
-        this.behind = behind;
+        this.lag = lag;
         metrics.gauge(Metric.QUORUM_SIZE, () -> ensemble.get().voters().size());
         metrics.keys(Metric.LEARNER_HANDLER_QP_SIZE, () -> texts(learnersEver()));
         metrics.keys(Metric.LEARNER_HANDLER_QP_TIME_MS, () -> texts(learnersEver()));
@@ -76,12 +74,12 @@ final class RoleGauges {
 
     void became(EnsembleRole role) {
         leads = role instanceof Leading;
-        OF_ROLES.forEach(metrics::removeGauge);
+        ROLE_METRICS.forEach(metrics::removeGauge);
         metrics.removeGauge(Metric.LEARNER_LAG);
         if (leads) {
             beginToLead();
         } else if (role instanceof InSync) {
-            metrics.gauge(Metric.LAG, behind::getAsLong);
+            metrics.gauge(Metric.LAG, lag::getAsLong);
         }
         if (role instanceof Following following && following.takesObservers()) {
             count(Metric.SYNCED_OBSERVERS, Followership::observers);
@@ -105,19 +103,22 @@ final class RoleGauges {
         metrics.gauge(Metric.MAX_PROPOSAL_SIZE, () -> maxBytes);
     }
 
-    /** All learners that were seen to be led by this server: the original shows those that are gone, too. Any thread. */
+    /**
+     * Returns all learners that were ever seen while this server led. ZooKeeper also keeps the metrics of learners that have left. Any
+     * thread may call this.
+     */
     private Set<Long> learnersEver() {
         if (leads) {
-            followership.get().learners().forEach(learner -> led.add(learner.sid()));
+            followership.get().learners().forEach(learner -> knownLearners.add(learner.sid()));
         }
-        return led;
+        return knownLearners;
     }
 
     private static Set<String> texts(Set<Long> sids) {
         return sids.stream().map(String::valueOf).collect(Collectors.toSet());
     }
 
-    /** Of the followers that serve: only they say how far they are. */
+    /** Returns the lag of each follower that serves. Other learners do not report their progress. */
     private static Map<String, Long> lags(Followership now) {
         Map<String, Long> lags = new TreeMap<>();
         for (Followership.Standing learner : now.learners()) {
@@ -132,21 +133,21 @@ final class RoleGauges {
         metrics.gauge(metric, () -> what.applyAsInt(followership.get()));
     }
 
-    /** Replica thread. */
+    /** Called by the replica thread. */
     void resetProposals() {
         lastBytes = NONE;
         minBytes = NONE;
         maxBytes = NONE;
     }
 
-    /** This server, as the leader, has proposed something of that size. Replica thread. */
+    /** Records the size of a proposal that this server has made as the leader. Called by the replica thread. */
     void proposed(int bytes) {
         lastBytes = bytes;
         minBytes = minBytes == NONE ? bytes : Math.min(minBytes, bytes);
         maxBytes = Math.max(maxBytes, bytes);
     }
 
-    /** As {@code srvr} shows it: last, least and greatest, -1 if there was none. */
+    /** Returns the last, minimum and maximum proposal size as {@code srvr} shows them. Each is -1 if there was no proposal. */
     String proposalSizes() {
         return lastBytes + "/" + minBytes + "/" + maxBytes;
     }

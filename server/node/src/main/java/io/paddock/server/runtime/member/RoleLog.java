@@ -13,21 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells operators of each change of role, why this member does not serve, and how the configurations of others differ
- * from its own (hazard H36). Owned by the replica thread, but for {@link #reason}.
+ * Logs each role change, why this server is not serving, and how the other servers' configurations differ from its own (hazard H36).
+ * Owned by the replica thread, except for {@link #reason}.
  */
 final class RoleLog {
 
-    /** The tools recognize a Paddock server without a quorum by its reason, so it needs one at once. */
+    /** The tools recognize a Paddock server without a quorum by its reason, so there must be a reason from the start. */
     private static final String FIRST_REASON = "It is looking for a quorum";
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleLog.class);
 
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** An election is over by then, if nothing is in its way. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** An unobstructed election finishes within this time. */
+    private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** How the election's sentences about an empty server begin. Any advice follows in parentheses. */
+    /** The prefix of the election's messages about an empty server. Any advice follows in parentheses. */
     private static final String NO_DATA = "this server has no data";
 
     private final long sid;
@@ -36,17 +36,17 @@ final class RoleLog {
     private final BooleanSupplier withholdsHistory;
     private final Supplier<List<String>> recoveryObstacles;
     private final FlapDetector flaps = new FlapDetector();
-    private List<String> complaints = List.of();
+    private List<String> differences = List.of();
     private long sinceNanos;
-    private long lookedNanos;
-    private String told = "";
-    /** How the last attempt to lead or to follow failed; null if none did since this member served. */
+    private long checkedNanos;
+    private String loggedObstacles = "";
+    /** The last failed attempt to lead or follow; null if none has failed since this server last served. */
     private Looking failure;
 
     private final LogLimiter failures = new LogLimiter(60, " (repeated %s times since the last message)");
-    /** Whether it failed in that way again and nobody was told. */
-    private boolean untold;
-    /** Written by the replica thread, read by any. */
+    /** True if the same failure has recurred, and its log line was suppressed. */
+    private boolean suppressed;
+    /** Written by the replica thread, read by any thread. */
     private volatile String reason = FIRST_REASON;
 
     RoleLog(
@@ -62,10 +62,10 @@ final class RoleLog {
         this.sid = sid;
         this.election = election;
         this.sinceNanos = nowNanos;
-        this.lookedNanos = nowNanos;
+        this.checkedNanos = nowNanos;
     }
 
-    /** Why this member does not serve; empty while it does. Any thread. */
+    /** Returns why this server is not serving, or an empty string while it serves. Any thread may call this. */
     String reason() {
         return reason;
     }
@@ -78,23 +78,23 @@ final class RoleLog {
             flaps.begin(joined.leaderSid(), joined.epoch(), nowNanos);
         }
         if (flaps.isFlapping()) {
-            tellOfFlapping(from, to, nowNanos);
+            logFlapping(from, to, nowNanos);
         } else {
-            tell(from, to, nowNanos);
+            logTransition(from, to, nowNanos);
         }
         if (to.serves() && !election.dataLossWarning().isEmpty()) {
             LOG.warn("{}", election.dataLossWarning());
         }
         if (to.serves()) {
             reason = "";
-            told = "";
+            loggedObstacles = "";
         } else if (from.serves()) {
             reason = FIRST_REASON;
             sinceNanos = nowNanos;
         }
     }
 
-    private void tellOfFlapping(EnsembleRole from, EnsembleRole to, long nowNanos) {
+    private void logFlapping(EnsembleRole from, EnsembleRole to, long nowNanos) {
         LOG.debug("{} -> {}, again", from, to);
         if (to.serves()) {
             failure = null;
@@ -110,22 +110,22 @@ final class RoleLog {
         }
     }
 
-    /** Every change of role, but those of attempts that fail like the one before. */
-    private void tell(EnsembleRole from, EnsembleRole to, long nowNanos) {
+    /** Logs a role change. Attempts that fail like the previous attempt are rate-limited. */
+    private void logTransition(EnsembleRole from, EnsembleRole to, long nowNanos) {
         boolean fails = to instanceof Looking looking && looking.failed();
         if (fails && !to.equals(failure)) {
             failures.reset();
         }
-        String ending = fails ? failures.tryLog(nowNanos) : "";
+        String suffix = fails ? failures.tryLog(nowNanos) : "";
         String why = to instanceof Looking looking ? ": " + looking.why() : "";
-        if (ending == null) {
-            untold = true;
+        if (suffix == null) {
+            suppressed = true;
             LOG.debug("{} -> {}{}, again", from, to, why);
-        } else if (untold && !(to instanceof Looking) && !to.serves()) {
+        } else if (suppressed && !(to instanceof Looking) && !to.serves()) {
             LOG.debug("{} -> {}{}, once more", from, to, why);
         } else {
-            LOG.info("{} -> {}{}{}", from, to, why, ending);
-            untold = false;
+            LOG.info("{} -> {}{}{}", from, to, why, suffix);
+            suppressed = false;
             if (fails) {
                 failure = (Looking) to;
             } else if (to.serves()) {
@@ -134,29 +134,33 @@ final class RoleLog {
         }
     }
 
-    /** At the end of each step in which this member does not serve. */
+    /** Updates the reason, and warns of obstacles. Called at the end of each step in which this server is not serving. */
     void look(EnsembleRole role, long nowNanos) {
-        if (!complaints.equals(election.complaints())) {
-            complaints = election.complaints();
-            complaints.forEach(complaint -> LOG.warn("Ensemble configuration differs between servers: {}", complaint));
+        if (!differences.equals(election.complaints())) {
+            differences = election.complaints();
+            differences.forEach(
+                    difference -> LOG.warn("Ensemble configuration differs between servers: {}", difference));
         }
-        if (nowNanos - lookedNanos < LOOK_NANOS) {
+        if (nowNanos - checkedNanos < CHECK_INTERVAL_NANOS) {
             return;
         }
-        lookedNanos = nowNanos;
+        checkedNanos = nowNanos;
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - sinceNanos);
         String ofRecovery = String.join("; ", recoveryObstacles.get());
         String ofElection = role instanceof Looking ? obstacles(ofRecovery.isEmpty()) : "";
         String obstacles = ofRecovery + (ofRecovery.isEmpty() || ofElection.isEmpty() ? "" : "; ") + ofElection;
         reason = "It has had no leader for " + seconds + " s and is " + role
                 + (obstacles.isEmpty() ? "" : ": " + obstacles);
-        if (nowNanos - sinceNanos > PATIENCE_NANOS && !obstacles.isEmpty() && !obstacles.equals(told)) {
-            told = obstacles;
+        if (nowNanos - sinceNanos > WARN_AFTER_NANOS && !obstacles.isEmpty() && !obstacles.equals(loggedObstacles)) {
+            loggedObstacles = obstacles;
             LOG.warn("No leader for {} s: {}", seconds, obstacles);
         }
     }
 
-    /** The election also takes data from before a recovery for no data. */
+    /**
+     * The election also treats data from before a recovery as no data. {@code mayBeEmpty} is false if that misleading obstacle must be
+     * omitted.
+     */
     private String obstacles(boolean mayBeEmpty) {
         String others = String.join(
                 "; ",
@@ -167,7 +171,10 @@ final class RoleLog {
         return failure == null ? others : failure.why() + (others.isEmpty() ? "" : "; " + others);
     }
 
-    /** The election cannot tell a quarantine or a shortened log from an empty disk. Its advice for an empty disk would abandon the data. */
+    /**
+     * The election cannot distinguish a quarantine or a shortened log from an empty disk. Its advice for an empty disk would abandon
+     * the data.
+     */
     private String withQuarantine(String obstacle) {
         if (withholdsHistory.getAsBoolean() && obstacle.startsWith(NO_DATA)) {
             return "this server's log lacks fsynced transactions, so it waits for a leader or for all voters"

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports to operators the role of a server, and what a leader change did to its client connections: its {@link Mode}, log lines and
- * metrics. Owned by the replica thread.
+ * Reports a server's role to operators, through its {@link Mode}, log lines and metrics. Also reports how a leader change affected the
+ * client connections. Owned by the replica thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // If the client port has closed, there is nothing to report.
 final class RoleReports {
@@ -64,12 +64,12 @@ final class RoleReports {
         listeners.add(action);
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     Mode mode() {
         return mode;
     }
 
-    /** Any thread. */
+    /** Any thread may call this. */
     String whyNotServing() {
         return roleLog.reason();
     }
@@ -137,7 +137,7 @@ final class RoleReports {
         listeners.forEach(Runnable::run);
     }
 
-    /** This server has proposed a transaction as the leader. */
+    /** Called when this server has proposed a transaction as the leader. */
     void onProposed(Proposal proposal) {
         gauges.proposed(proposal.payload().length);
         times.proposed();

@@ -12,17 +12,17 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.concurrent.TimeUnit;
 
-/** Measures what a member does between two terms, and what passes between it and others (operations, section 11). */
+/** Records the metrics of elections and synchronization, and counts the packets exchanged with other servers (operations, section 11). */
 final class RoleTimes {
 
     private final Counters counters;
     private long lookingNanos;
     private long unavailableNanos;
     private long synchronizingNanos;
-    /** Written by the replica thread, read by any. */
+    /** Written by the replica thread, read by any thread. */
     private volatile long electionMs;
 
-    /** @param counters of the replica thread, which owns this */
+    /** @param counters the counters of the replica thread, which owns this object */
     RoleTimes(Counters counters, long nowNanos) {
         this.counters = counters;
         this.lookingNanos = nowNanos;
@@ -32,7 +32,7 @@ final class RoleTimes {
 
     void became(EnsembleRole from, EnsembleRole to, long nowNanos) {
         if (from instanceof Looking && to instanceof Looking) {
-            return; // It looks on, for other reasons.
+            return; // Still looking; only the reason has changed.
         }
         if (from instanceof Looking) {
             electionMs = ms(nowNanos - lookingNanos);
@@ -59,7 +59,7 @@ final class RoleTimes {
         }
     }
 
-    /** How long the last election took. Any thread. */
+    /** Returns how long the last election took. Any thread may call this. */
     long electionMs() {
         return electionMs;
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 /** How a server runs: standalone, or as a member of an ensemble. */
 public interface RunMode {
 
-    /** For the connections to the other members, which the replica thread drives; null for a server that is alone. */
+    /** Returns the event loop for the connections to other servers, which the replica thread drives. Null on a standalone server. */
     static PeerLoop peerLoop(ServerConfig config) {
         return config.ensemble() == null ? null : new PeerLoop();
     }
@@ -31,7 +31,7 @@ public interface RunMode {
                 : new EnsembleMember(parts, recovered, acls, listener, beginning);
     }
 
-    /** Of a replica that begins now. */
+    /** Returns the clock readings and initial state for a replica that starts now. */
     static Beginning beginning(ServerClock clock, long newestTxnMs, WriteResults results) {
         long nanos = System.nanoTime();
         return new Beginning(
@@ -43,43 +43,43 @@ public interface RunMode {
                 results);
     }
 
-    /** That of the start. */
+    /** Returns the replica that was created at startup. */
     Replica replica();
 
-    /** Takes this server back to a snapshot. */
+    /** Returns the object that restores a snapshot on this server. */
     Restoration restoration();
 
     /**
-     * To be called before {@link #enter}.
+     * Registers a listener. Call before {@link #enter}.
      *
-     * @param action is done by the replica thread, whenever this server has joined a quorum or lost it, or the members are
-     *     others; returns at once
+     * @param action run by the replica thread whenever this server has joined or lost a quorum, or the members have changed; must not
+     *     block
      */
     default void onRoleChanged(Runnable action) {}
 
-    /** Before the replica thread starts: from here on this server may serve, as soon as it can. */
+    /** Allows this server to serve as soon as it can. Call before the replica thread starts. */
     void enter() throws IOException;
 
     /**
-     * Tells operators that clients may connect.
+     * Logs that clients may connect.
      *
-     * @param startMs how long the start has taken
+     * @param startMs how long the start took
      */
     void onListening(int clientPort, long startMs);
 
-    /** Leaves, behind the last commit: the others notice at once. */
+    /** Leaves the ensemble after the last commit, so that the other servers notice immediately. */
     void leave();
 
-    /** Behind {@link #leave}: ends the threads. */
+    /** Stops the threads. Call after {@link #leave}. */
     void stop();
 
-    /** As far as the replica is concerned. Any thread. */
+    /** Returns the replica's mode, regardless of whether the client port is open. Any thread may call this. */
     Mode mode();
 
-    /** Empty if there is nothing to say. Any thread. */
+    /** Returns why this server is not serving, or an empty string. Any thread may call this. */
     String whyNotServing();
 
-    /** Any thread. */
+    /** Any thread may call this. */
     default MemberView member() {
         return MemberView.STANDALONE;
     }

@@ -43,7 +43,10 @@ public final class ServerMaintenance implements Maintenance {
         replicaThread.afterStep(() -> handingOver.removeIf(Command::tryEndHandover));
     }
 
-    /** Whatever fails here, the stop continues and closes the remaining connections. */
+    /**
+     * Transfers the leadership and closes client connections before a stop. If that fails, the stop still continues and closes the
+     * remaining connections.
+     */
     public void beforeStop() throws InterruptedException {
         Mode mode = runMode.mode();
         boolean inQuorum = mode == Mode.LEADER || mode == Mode.FOLLOWER || mode == Mode.OBSERVER;

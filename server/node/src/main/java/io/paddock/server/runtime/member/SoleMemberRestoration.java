@@ -62,7 +62,7 @@ final class SoleMemberRestoration extends Restoration {
         };
     }
 
-    /** The member has a quorum again, so a restored tree is on disk. */
+    /** Called when the server has a quorum again, which means that a restored tree is on disk. */
     void onJoined() {
         if (report != null) {
             report.run();

@@ -6,8 +6,9 @@ import io.paddock.server.zab.InSync;
 /**
  * How long ago this server was last known to have every committed write. The replica thread updates it, and any thread reads it.
  *
- * <p>A count of transactions cannot tell that, because the leader's announcements wait in the same queue as the writes. But a leader confirms each
- * response to a PING, and that confirmation arrives after all earlier commits. So no clocks are compared, and an idle ensemble shows no lag.
+ * <p>A count of transactions cannot measure that, because the leader's announcements wait in the same queue as the writes. But a
+ * leader confirms each response to a PING, and that confirmation arrives after all earlier commits. So no clocks are compared, and an
+ * idle ensemble shows no lag.
  */
 final class Staleness {
 
@@ -21,7 +22,7 @@ final class Staleness {
 
     void afterStep(EnsembleRole role, long nowMs) {
         if (role.serves()) {
-            // ZooKeeper confirms nothing, so the connection has to suffice.
+            // A ZooKeeper leader sends no confirmations, so being connected has to count as up to date.
             boolean getsConfirmations = wasServing && role instanceof InSync && role.leadership() != null;
             long knownMs = getsConfirmations ? role.confirmation().beforeMs() : nowMs;
             if (knownMs > currentAtMs) {

@@ -30,8 +30,8 @@ final class StandaloneRestoration extends Restoration {
     }
 
     /**
-     * Replica thread, which stands still until the files are written: nobody is served, and nothing may happen to the tree that goes. First
-     * all that was proposed is committed, for the folder to have what clients were told.
+     * Runs on the replica thread, and blocks it until the files are written, so that no client is served and the old tree cannot
+     * change. All proposals are committed first, so that the saved copy contains every acknowledged write.
      */
     private void replace(Tree given, CompletableFuture<Long> done) {
         Replica former = replicaThread.replica();

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says that the data of this server are those of another ensemble, or have left the history of its own, and ends it where it must
- * not go on with them.
+ * Reports that this server's data belongs to another ensemble, or has diverged from its own ensemble's history. Stops the server if it
+ * must not continue with that data.
  *
  * <p>Owned by the replica thread.
  */
@@ -31,7 +31,7 @@ final class WrongData {
         this.onFailure = onFailure;
     }
 
-    /** As {@link PeerWorld#foreignHistory}. */
+    /** See {@link PeerWorld#foreignHistory}. */
     void foreignHistory(Ensemble members, long leader, long epoch, long ownEpoch) {
         String finding = "this server's data is from epoch " + ownEpoch
                 + ", but the other servers have long followed server " + leader + " in epoch " + epoch
@@ -43,22 +43,23 @@ final class WrongData {
     }
 
     /**
-     * As {@link PeerWorld#diverged}.
+     * See {@link PeerWorld#diverged}.
      *
-     * @param leads whether this server does
+     * @param leads true if this server is the leader
      */
-    void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs, boolean leads) {
+    void diverged(long zxid, long expectedDigest, long digest, boolean paddockLeader, boolean leads) {
         String finding = "after transaction " + Zxid.toHex(zxid) + " the tree of this server has the digest "
                 + Long.toUnsignedString(digest) + ", but the leader that proposed it computed "
                 + Long.toUnsignedString(expectedDigest);
-        if (!ofOurs) {
+        if (!paddockLeader) {
             counters.increment(Metric.DIGEST_MISMATCHES_COUNT);
             LOG.error(
                     "Digests differ: {}. The leader may be a ZooKeeper server, whose digest can be wrong, so this server keeps running. If no other server logs this mismatch, stop this server and start it with an empty data directory.",
                     finding);
             return;
         }
-        // A leader that is wrong about itself has foretold it wrong: its data is no worse than that of others.
+        // On the leader, a mismatch means that it predicted the digest wrongly. Its data is no worse than the other
+        // servers' data.
         String next =
                 leads ? "This server is the leader: restart it, and report this bug." : history.distrust(zxid, finding);
         onFailure.failed(
