@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the {@link BackupStatus} as metrics. A thread of its own reads the file, because a scrape must not hang on a disk that hangs. Any
- * thread.
+ * Reports the {@link BackupStatus} as metrics. A separate thread reads the file, so that a hanging disk cannot block a scrape.
+ * Thread-safe.
  */
 final class BackupGauges {
 

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * How much of its time a thread had work, from 0 to 1: over the time between the last two looks that were at least a
- * second apart. Any thread.
+ * The fraction of time that a thread was busy, from 0 to 1. It covers the interval between the last two measurements, which are at
+ * least 1 s apart. Thread-safe.
  */
 final class BusyShare {
 
@@ -17,7 +17,7 @@ final class BusyShare {
     private long lastBusyNanos;
     private double share;
 
-    /** @param busyNanos time that the thread has worked since it began */
+    /** @param busyNanos supplies the total time that the thread has been busy since it started */
     BusyShare(LongSupplier busyNanos) {
         this(busyNanos, System::nanoTime);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Authorizes the console's users by the tree's ACLs. Any thread.
+ * Authorizes the console's users by the tree's ACLs. Thread-safe.
  *
  * @param superDigest {@code user:hash} of the super user, or null
  */
@@ -27,7 +27,7 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
     public Password check(byte[] credential) {
         Authenticator.Verdict verdict = access.authenticator().authenticate(DIGEST, credential, List.of());
         if (!verdict.accepted()) {
-            return Password.UNVERIFIED; // The scheme is off, and the session refuses the login.
+            return Password.UNVERIFIED; // The scheme is disabled, so the session rejects the credentials.
         } else if (verdict.identities().contains(Identities.SUPER)) {
             return Password.CORRECT;
         }

@@ -29,13 +29,13 @@ final class FourLetterExecutor implements WordPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(FourLetterExecutor.class);
 
-    /** Questions that may wait; beyond, the connection is closed without an answer. */
-    private static final int QUESTIONS_MAX = 1_000;
+    /** The queue limit of each thread. Above it, the connection is closed without a response. */
+    private static final int QUEUED_COMMANDS_MAX = 1_000;
 
     private final FourLetterWords words;
     private final ServerPolicy policy;
     private final AdminService adminService;
-    private final ExecutorService questions = thread("paddock-admin");
+    private final ExecutorService otherCommands = thread("paddock-admin");
     private final ExecutorService connections = thread("paddock-admin-connections");
     private final ExecutorService reports = thread("paddock-admin-reports");
 
@@ -50,13 +50,14 @@ final class FourLetterExecutor implements WordPort {
         return adminService;
     }
 
-    /** It begins with its first task. */
+    /** Returns an executor whose thread starts with its first task. */
     private static ExecutorService thread(String name) {
-        return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUESTIONS_MAX), task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        return new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUED_COMMANDS_MAX), task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                });
     }
 
     @Override
@@ -67,31 +68,31 @@ final class FourLetterExecutor implements WordPort {
     }
 
     @Override
-    public CompletionStage<Iterator<String>> answer(int code, byte[] behind) {
+    public CompletionStage<Iterator<String>> answer(int code, byte[] argumentBytes) {
         if (code == Word.TELNET_INTERRUPT) {
-            return nothing();
+            return emptyResponse();
         }
         Word word = Word.of(code);
         if (word == null) {
             return null;
         }
-        long argument = behind.length == Long.BYTES
-                ? ByteBuffer.wrap(behind).getLong()
+        long argument = argumentBytes.length == Long.BYTES
+                ? ByteBuffer.wrap(argumentBytes).getLong()
                 : words.traceMask().get();
         try {
             return CompletableFuture.supplyAsync(() -> words.inPieces(word, argument), executorOf(word))
                     .whenComplete((text, failure) -> report(word, failure));
         } catch (RejectedExecutionException full) {
-            return nothing();
+            return emptyResponse();
         }
     }
 
-    /** A four-letter command has no identity but its address. */
+    /** Applies the access policy. The only identity of a four-letter command is the client's address. */
     @Override
-    public CompletionStage<Iterator<String>> answer(int code, byte[] behind, InetSocketAddress client) {
+    public CompletionStage<Iterator<String>> answer(int code, byte[] argumentBytes, InetSocketAddress client) {
         Word word = Word.of(code);
         if (word == Word.MNTR && policy.hidesNamesFrom(client)) {
-            return answer(code, behind)
+            return answer(code, argumentBytes)
                     .thenApply(whole -> List.of(whole.next().replaceAll("(?md)^.*_per_namespace.*\n", ""))
                             .iterator());
         }
@@ -102,7 +103,7 @@ final class FourLetterExecutor implements WordPort {
                     word.text() + " is not executed because the access policy does not let this address read /.\n";
             return CompletableFuture.completedFuture(List.of(refusal).iterator());
         }
-        return answer(code, behind);
+        return answer(code, argumentBytes);
     }
 
     private Executor executorOf(Word word) {
@@ -112,10 +113,10 @@ final class FourLetterExecutor implements WordPort {
         if (word == Word.CONS || word == Word.STAT) {
             return connections;
         }
-        return word.isReport() ? reports : questions;
+        return word.isReport() ? reports : otherCommands;
     }
 
-    private static CompletionStage<Iterator<String>> nothing() {
+    private static CompletionStage<Iterator<String>> emptyResponse() {
         return CompletableFuture.completedFuture(List.of("").iterator());
     }
 
@@ -126,7 +127,7 @@ final class FourLetterExecutor implements WordPort {
     }
 
     void stop() {
-        questions.shutdown();
+        otherCommands.shutdown();
         connections.shutdown();
         reports.shutdown();
     }

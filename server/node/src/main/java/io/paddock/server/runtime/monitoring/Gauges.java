@@ -74,10 +74,10 @@ final class Gauges {
         metrics.gauge(Metric.CLIENT_IO_BUSY_SHARE, new LoopShares(state)::busiest);
         Supplier<Collection<Quota>> quotas =
                 () -> state.replica(current -> current.tree().quotas());
-        ofQuotas(metrics, Metric.QUOTA_COUNT_LIMIT_PER_NAMESPACE, quotas, Gauges::countLimit);
-        ofQuotas(metrics, Metric.QUOTA_BYTES_LIMIT_PER_NAMESPACE, quotas, Gauges::byteLimit);
-        ofQuotas(metrics, Metric.QUOTA_COUNT_USAGE_PER_NAMESPACE, quotas, Quota::count);
-        ofQuotas(metrics, Metric.QUOTA_BYTES_USAGE_PER_NAMESPACE, quotas, Quota::bytes);
+        registerQuotaGauge(metrics, Metric.QUOTA_COUNT_LIMIT_PER_NAMESPACE, quotas, Gauges::countLimit);
+        registerQuotaGauge(metrics, Metric.QUOTA_BYTES_LIMIT_PER_NAMESPACE, quotas, Gauges::byteLimit);
+        registerQuotaGauge(metrics, Metric.QUOTA_COUNT_USAGE_PER_NAMESPACE, quotas, Quota::count);
+        registerQuotaGauge(metrics, Metric.QUOTA_BYTES_USAGE_PER_NAMESPACE, quotas, Quota::bytes);
     }
 
     private static long countLimit(Quota quota) {
@@ -92,8 +92,8 @@ final class Gauges {
         return one == UNLIMITED || other == UNLIMITED ? Math.max(one, other) : one + other;
     }
 
-    /** Summed over the quotas below one znode of the root; -1 if none of them sets this limit. */
-    private static void ofQuotas(
+    /** Registers a gauge that sums the quotas of each top-level znode. The value is -1 if none of those quotas sets this limit. */
+    private static void registerQuotaGauge(
             Metrics metrics, Metric gauge, Supplier<Collection<Quota>> quotas, ToLongFunction<Quota> value) {
         metrics.gaugeByKey(gauge, quotas, all -> {
             Map<String, Long> byNamespace = new TreeMap<>();
@@ -105,7 +105,7 @@ final class Gauges {
         });
     }
 
-    /** None of these waits for another thread. */
+    /** None of these gauges waits for another thread. */
     private static void registerSpace(ServerParts server) {
         Metrics metrics = server.metrics();
         Supplier<SpaceUsage> tree = server.replicaThread()::space;

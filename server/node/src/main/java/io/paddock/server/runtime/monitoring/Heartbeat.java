@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Detects stalled threads without waiting for them. A timer sends the pings, so the first probe of a server already sees how long it has been
- * stalled. Any thread.
+ * Detects stalled threads without waiting for them. A timer sends the pings, so the first probe of a server already sees how long it
+ * has been stalled. Thread-safe.
  */
 final class Heartbeat {
 

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Finds the largest subtrees in a capture of the tree, on a thread that exists only for that walk. Callers share a recent result. Any thread. */
+/**
+ * Finds the largest subtrees in a capture of the tree, on a thread that exists only for that walk. Callers share a recent result.
+ * Thread-safe.
+ */
 public final class LargestSubtrees {
 
     private static final long REUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -19,7 +22,7 @@ public final class LargestSubtrees {
     private final ReplicaThread replicaThread;
     private final MemoryBudget memory;
 
-    // Of the latest walk. Guarded by this.
+    // The state of the latest walk. Guarded by this.
     private CompletableFuture<List<Subtree>> latest;
     private long startNanos;
     private long treeBytes;
@@ -61,8 +64,8 @@ public final class LargestSubtrees {
             if (capture == null) {
                 return List.of();
             }
-            // Unlike a snapshot, this walk is optional. It leaves the rest of the free heap to a snapshot that runs
-            // beside it.
+            // Unlike a snapshot, this walk is optional. It leaves the rest of the free heap to a snapshot that runs at
+            // the same time.
             capture.readOnce(0, memory.snapshotCopyBytes());
             return capture.largestSubtrees();
         } catch (TreeCapture.Outgrown changedTooFast) {

@@ -5,8 +5,8 @@ import java.lang.management.ThreadMXBean;
 import java.util.List;
 
 /**
- * How busy the event loops of clients are: what they use of a processor, as a loop does not tell when it waits for its
- * sockets. Any thread.
+ * Measures how busy the client event loops are. It uses their CPU time, because a loop does not report how long it waits for its
+ * sockets. Thread-safe.
  */
 final class LoopShares {
 
@@ -19,7 +19,8 @@ final class LoopShares {
 
     synchronized double busiest() {
         if (shares == null) {
-            // Not earlier: loops begin with their first task, and a starting server has no time for this.
+            // Created lazily, because a loop's thread starts with its first task, and this would slow down the server's
+            // start.
             ThreadMXBean threads = ManagementFactory.getThreadMXBean();
             shares = state.loopThreads().stream()
                     .map(id ->

@@ -42,12 +42,12 @@ public final class Monitoring {
     private final ServerState state;
     private final ClientService clients;
     private final ManagedServer management;
-    private final FourLetterWords answers;
-    private final FourLetterExecutor words;
+    private final FourLetterWords fourLetterWords;
+    private final FourLetterExecutor fourLetterExecutor;
     private final BackupGauges backups;
     private final HistoryService history;
     private final ClientPortCommands clientPortCommands;
-    /** Null if it is not configured; so are the others. */
+    /** Null if the AdminServer is disabled. The next two fields are also null if their feature is disabled. */
     private final AdminPort adminPort;
 
     private PauseMonitor pauses;
@@ -64,8 +64,8 @@ public final class Monitoring {
         this.metrics = server.metrics();
         this.clients = server.clients();
         this.state = new ServerState(server, runMode, subtrees);
-        this.answers = new FourLetterWords(config, metrics, state);
-        this.management = new ManagedServer(config, metrics, answers, state);
+        this.fourLetterWords = new FourLetterWords(config, metrics, state);
+        this.management = new ManagedServer(config, metrics, fourLetterWords, state);
         runMode.onRoleChanged(management::onRoleChanged);
         health.followMembers(runMode.member()::members);
         BrowserGuard browsers = health.browsers();
@@ -76,11 +76,13 @@ public final class Monitoring {
                 task -> server.database().logThread().execute(task),
                 server.machine().disk(),
                 server.memory().historyBytes());
-        Commands commands = new Commands(config, metrics, answers, state);
+        Commands commands = new Commands(config, metrics, fourLetterWords, state);
         this.clientPortCommands = new ClientPortCommands(commands, data, history, maintenance, browsers);
-        this.words = new FourLetterExecutor(
-                clients.policy(), answers, new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
-        answers.announceAdminRequests(
+        this.fourLetterExecutor = new FourLetterExecutor(
+                clients.policy(),
+                fourLetterWords,
+                new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
+        fourLetterWords.announceAdminRequests(
                 () -> clients.secureAddress() == null && config.tls().clientUnification()
                         ? clients.address()
                         : clients.secureAddress());
@@ -93,12 +95,22 @@ public final class Monitoring {
             EnsembleHealth verdicts = new EnsembleHealth(
                     config,
                     runMode.member(),
-                    answers,
+                    fourLetterWords,
                     () -> clients.address() == null ? clients.secureAddress() : clients.address(),
                     tls);
             Https https = server.tls().adminPort();
             pages.add(new Console(
-                    config, metrics, state, verdicts, this::enter, data, permissions, history, browsers, tls, https));
+                    config,
+                    metrics,
+                    state,
+                    verdicts,
+                    this::connectConsole,
+                    data,
+                    permissions,
+                    history,
+                    browsers,
+                    tls,
+                    https));
         }
         this.adminPort = config.admin().httpEnabled()
                 ? new AdminPort(
@@ -116,23 +128,23 @@ public final class Monitoring {
         this.backups = new BackupGauges(config.storage().dataDir(), metrics);
     }
 
-    /** Lets the pages of the console in, as clients. */
-    private Consumer<byte[]> enter(
-            InetSocketAddress from, List<AuthId> identities, InProcessConnector.FrameReceiver visitor) {
-        return clients.port().connect(from, identities, visitor::onFrame, visitor::onEnd)::send;
+    /** Connects a console user as an in-process client. */
+    private Consumer<byte[]> connectConsole(
+            InetSocketAddress from, List<AuthId> identities, InProcessConnector.FrameReceiver receiver) {
+        return clients.port().connect(from, identities, receiver::onFrame, receiver::onEnd)::send;
     }
 
-    /** What this server is to its clients now. Any thread. */
+    /** Returns the mode in which this server currently serves clients. Any thread may call this. */
     public Mode mode() {
         return state.mode();
     }
 
-    /** Answers the four-letter words that come by the client port. */
+    /** Returns the handler of the four-letter commands that arrive on the client port. */
     public WordPort words() {
-        return words;
+        return fourLetterExecutor;
     }
 
-    /** Clients may come: opens the AdminServer, watches for pauses and shows the MBeans. */
+    /** Opens the AdminServer, starts the pause monitor and registers the MBeans. Call once the client port is open. */
     public void start() {
         if (adminPort != null) {
             adminAddress = adminPort.open().thenApply(this::announce);
@@ -146,14 +158,17 @@ public final class Monitoring {
     }
 
     private InetSocketAddress announce(InetSocketAddress bound) {
-        answers.announce(new PeerFacts.Admin(
+        fourLetterWords.announce(new PeerFacts.Admin(
                 config.admin().tls() != null,
                 bound.getPort(),
                 bound.getAddress().isLoopbackAddress()));
         return bound;
     }
 
-    /** The URL for a browser on this machine; empty if the console is disabled. Fails if the AdminServer cannot listen. */
+    /**
+     * Returns the console's URL for a browser on this machine, or an empty string if the console is disabled. Fails if the AdminServer
+     * cannot listen.
+     */
     public CompletableFuture<String> consoleUrl() {
         if (adminAddress == null || !config.admin().consoleEnabled()) {
             return CompletableFuture.completedFuture("");
@@ -168,7 +183,7 @@ public final class Monitoring {
         });
     }
 
-    /** Closes its own ports. Words are answered until {@link #stop}. */
+    /** Closes the monitoring interfaces. Four-letter commands still work until {@link #stop}. */
     public void closePorts() throws InterruptedException {
         if (pauses != null) {
             pauses.stop();
@@ -182,7 +197,7 @@ public final class Monitoring {
     }
 
     public void stop() {
-        words.stop();
+        fourLetterExecutor.stop();
         backups.stop();
     }
 }

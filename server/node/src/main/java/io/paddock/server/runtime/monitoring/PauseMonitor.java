@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the whole process stood still: a thread that sleeps for a fixed time and looks how late it wakes
- * (operations, section 2.3). Garbage collection is the usual cause, an overloaded or suspended machine another.
+ * Detects pauses of the whole process with a thread that sleeps for a fixed time and measures how late it wakes (operations, section
+ * 2.3). The usual cause is garbage collection; another is an overloaded or suspended machine.
  *
- * <p>The thread owns the counters; {@link #start} and {@link #stop} are called by who assembles the server.
+ * <p>That thread owns the counters. The thread that assembles the server calls {@link #start} and {@link #stop}.
  */
 final class PauseMonitor implements Runnable {
 
@@ -26,7 +26,7 @@ final class PauseMonitor implements Runnable {
     private final LongSupplier collectionMs;
     private long collectionMsBefore;
 
-    /** @param collectionMs time that garbage collection has taken so far */
+    /** @param collectionMs supplies the total garbage collection time so far */
     PauseMonitor(PauseConfig config, Counters counters, LongSupplier collectionMs) {
         this.config = config;
         this.counters = counters;
@@ -62,19 +62,19 @@ final class PauseMonitor implements Runnable {
         }
     }
 
-    /** @param lateMs how much longer than asked for the thread slept */
+    /** @param lateMs how much longer than requested the thread slept */
     void woke(long lateMs) {
         long collected = collectionMs.getAsLong();
         counters.record(Metric.JVM_PAUSE_TIME_MS, lateMs);
         if (lateMs > config.warnMs()) {
-            LOG.warn("{}", sentence(lateMs, collected - collectionMsBefore));
+            LOG.warn("{}", message(lateMs, collected - collectionMsBefore));
         } else if (lateMs > config.infoMs()) {
-            LOG.info("{}", sentence(lateMs, collected - collectionMsBefore));
+            LOG.info("{}", message(lateMs, collected - collectionMsBefore));
         }
         collectionMsBefore = collected;
     }
 
-    private static String sentence(long lateMs, long collectedMs) {
+    private static String message(long lateMs, long collectedMs) {
         String cause = collectedMs > 0
                 ? "garbage collection took " + collectedMs + " ms of it"
                 : "no garbage collection ran: check for CPU load, swapping or a suspended host";

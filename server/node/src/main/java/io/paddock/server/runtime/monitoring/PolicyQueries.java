@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Asks the event loops and the replica for the command {@code access}. Any thread that may wait. */
+/** Queries the event loops and the replica for the {@code access} command. Any thread that may block can use it. */
 record PolicyQueries(ServerState state) implements PolicySource {
     @Override
     public List<PolicyGuard.Report> reports() {

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns that a soft limit is exceeded: once per quota and minute, with the number of requests that were not told about.
+ * Warns that a soft quota is exceeded, at most once per minute for each quota. The warning includes the number of suppressed warnings.
  * Owned by the replica thread.
  */
 final class QuotaWarnings {
@@ -19,8 +19,8 @@ final class QuotaWarnings {
             new LogLimiter(60, "; %s more requests exceeded it since the last warning", QUOTAS_MAX);
 
     void softLimitExceeded(Excess excess, long nowNanos) {
-        String ending = byQuota.tryLog(excess.quota(), nowNanos);
-        if (ending == null) {
+        String suffix = byQuota.tryLog(excess.quota(), nowNanos);
+        if (suffix == null) {
             return;
         }
         LOG.warn(
@@ -30,6 +30,6 @@ final class QuotaWarnings {
                 excess.usage(),
                 excess.limit(),
                 excess.ofBytes() ? "bytes" : "znodes",
-                ending);
+                suffix);
     }
 }

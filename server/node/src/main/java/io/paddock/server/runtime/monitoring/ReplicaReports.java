@@ -20,7 +20,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives what the replica does to logs and metrics. Owned by the replica thread. */
+/** Turns the replica's events into log lines and metrics. Owned by the replica thread. */
 public final class ReplicaReports implements ReplicaListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReports.class);
@@ -33,7 +33,7 @@ public final class ReplicaReports implements ReplicaListener {
     private final LogLimiter longRecords = new LogLimiter();
     private final Namespaces namespaces = new Namespaces();
 
-    /** @param counters of the replica thread */
+    /** @param counters the replica thread's counters */
     public ReplicaReports(Counters counters, AuditTrail audit, SpaceLog space, SessionJournal journal) {
         this.counters = counters;
         this.audit = audit;
@@ -102,7 +102,7 @@ public final class ReplicaReports implements ReplicaListener {
         }
     }
 
-    /** Path and data, as the original counts: not what the request took. */
+    /** Records the bytes of the path and the data, as ZooKeeper does, rather than the size of the request. */
     private void written(Path path, int dataBytes) {
         String namespace = namespaces.of(path);
         if (namespace != null) {
@@ -122,13 +122,13 @@ public final class ReplicaReports implements ReplicaListener {
         audit.ephemeralDeleted(sessionId, path);
     }
 
-    /** A step has ended, and with it the passage of the gate. Before its answers are sent. */
+    /** Called after a step has released the tree lock, and before its responses are sent. */
     public void afterStep(Tree tree) {
         audit.write();
         counters.add(Metric.TTL_NODE_DELETED_COUNT, tree.takeTtlDeletions());
     }
 
-    /** The first component of a path. */
+    /** Returns the first component of a path. */
     static String namespace(Path path) {
         String text = path.toString();
         int end = text.indexOf('/', 1);

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Gives the AdminServer access to all of the server's data, on behalf of authorized users. It treats the sender of an
- * HTTP request as the client ports would. Any thread.
+ * Gives the AdminServer access to all of the server's data, on behalf of authorized users. It treats the sender of an HTTP request as
+ * the client ports would. Thread-safe.
  */
 final class ServerDataAccess implements DataAccess {
 
@@ -39,10 +39,10 @@ final class ServerDataAccess implements DataAccess {
 
     private final ServerConfig config;
     private final ClientService clients;
-    private final CertificateAuthenticator login;
+    private final CertificateAuthenticator certificateAuthenticator;
     /** Null if TLS is not configured for clients. */
     private final ClientTls tls;
-    /** The plaintext port accepts TLS too. */
+    /** True if the plaintext port also accepts TLS. */
     private final boolean unified;
 
     private final Access access;
@@ -53,7 +53,7 @@ final class ServerDataAccess implements DataAccess {
     ServerDataAccess(ServerParts server, Access access, ServerState state, Restoration restoration) {
         this.config = server.config();
         this.clients = server.clients();
-        this.login = server.tls().login();
+        this.certificateAuthenticator = server.tls().login();
         this.tls = server.tls().secureClientPort();
         this.unified = server.tls().clientPort() != null;
         this.access = access;
@@ -92,7 +92,9 @@ final class ServerDataAccess implements DataAccess {
                 && config.tls().clients().clientCertificate() != TlsSettings.ClientCertificate.NONE
                 && (reaches(sender, clients.secureAddress()) || (unified && reaches(sender, clients.address())))
                 && hasClientCertificate(sender, addressOf(sender));
-        return counts ? login.with(List.of(), sender.certificates().get(0)) : List.of();
+        return counts
+                ? certificateAuthenticator.with(List.of(), sender.certificates().get(0))
+                : List.of();
     }
 
     @Override
@@ -107,39 +109,41 @@ final class ServerDataAccess implements DataAccess {
     }
 
     /**
-     * Requires all permissions on the root. The root of an empty tree is open, but the server may still have the ensemble's session journal.
-     * So without the ensemble's tree, only a caller that passes every ACL is allowed. Waits for the replica.
+     * Requires all permissions on the root. The root of an empty tree has an open ACL, but the server may still hold the ensemble's
+     * session journal. So without the ensemble's tree, only a caller that passes every ACL is allowed. Waits for the replica.
      */
-    static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> who, boolean isConsole) {
+    static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> identities, boolean isConsole) {
         List<Acl> root = state.replica(replica ->
                 replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
         if (root == null) {
-            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, who)
-                    ? judgeByPolicy(state, who, isConsole)
+            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, identities)
+                    ? judgeByPolicy(state, identities, isConsole)
                     : AccessResult.ACL_UNKNOWN;
         }
         for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
-            if (!access.rules().allows(root, permission, who)) {
+            if (!access.rules().allows(root, permission, identities)) {
                 return AccessResult.NOT_AUTHORIZED;
             }
         }
-        return judgeByPolicy(state, who, isConsole);
+        return judgeByPolicy(state, identities, isConsole);
     }
 
-    private static AccessResult judgeByPolicy(ServerState state, List<AuthId> who, boolean isConsole) {
-        return state.policy().allows(Action.OPERATE, who, isConsole) ? AccessResult.ALLOWED : AccessResult.NOT_GRANTED;
+    private static AccessResult judgeByPolicy(ServerState state, List<AuthId> identities, boolean isConsole) {
+        return state.policy().allows(Action.OPERATE, identities, isConsole)
+                ? AccessResult.ALLOWED
+                : AccessResult.NOT_GRANTED;
     }
 
-    /** The address always counts, as it does for the same four-letter command. */
+    /** The client's address always counts as an identity, as it does for the equivalent four-letter command. */
     @Override
     public AccessResult judgeListing(String scheme, byte[] credential, Sender sender) {
 
-        List<AuthId> who = new ArrayList<>(ServerPolicy.identitiesOf(sender.address()));
+        List<AuthId> identities = new ArrayList<>(ServerPolicy.identitiesOf(sender.address()));
         identify(scheme, credential, sender).identities().stream()
                 .filter(identity -> !identity.scheme().equals(IP))
-                .forEach(who::add);
+                .forEach(identities::add);
         return state.policy().admits(sender.address())
-                        && state.policy().allows(Action.LIST_PATHS, who, sender.isConsole())
+                        && state.policy().allows(Action.LIST_PATHS, identities, sender.isConsole())
                 ? AccessResult.ALLOWED
                 : AccessResult.NOT_GRANTED;
     }
@@ -172,9 +176,10 @@ final class ServerDataAccess implements DataAccess {
     private Result identify(String scheme, byte[] credential, Sender sender) {
         String address = addressOf(sender);
         // As in ZooKeeper, ip ACLs apply to a request only if it names that scheme.
-        List<AuthId> who = IP.equals(scheme) ? List.of(new AuthId(IP, address)) : List.of();
+        List<AuthId> identities = IP.equals(scheme) ? List.of(new AuthId(IP, address)) : List.of();
         if (hasClientCertificate(sender, address)) {
-            who = login.with(who, sender.certificates().get(0));
+            identities = certificateAuthenticator.with(
+                    identities, sender.certificates().get(0));
         } else if (needsCertificate(sender)) {
             return new Result(AccessResult.CERTIFICATE_REQUIRED, List.of());
         }
@@ -182,24 +187,25 @@ final class ServerDataAccess implements DataAccess {
             if (sender.provided().isEmpty()) {
                 return new Result(AccessResult.NOT_AUTHENTICATED, List.of());
             }
-            who = Stream.concat(who.stream(), sender.provided().stream()).toList();
+            identities = Stream.concat(identities.stream(), sender.provided().stream())
+                    .toList();
         } else if (scheme != null) {
-            Authenticator.Verdict verdict = access.authenticator().authenticate(scheme, credential, who);
+            Authenticator.Verdict verdict = access.authenticator().authenticate(scheme, credential, identities);
             if (!verdict.accepted() || verdict.identities().isEmpty()) {
                 return new Result(AccessResult.NOT_AUTHENTICATED, List.of());
             }
-            who = verdict.identities();
+            identities = verdict.identities();
         }
-        return satisfiesEnforcement(who)
-                ? new Result(AccessResult.ALLOWED, who)
+        return satisfiesEnforcement(identities)
+                ? new Result(AccessResult.ALLOWED, identities)
                 : new Result(AccessResult.SCHEME_REQUIRED, List.of());
     }
 
-    private boolean satisfiesEnforcement(List<AuthId> who) {
+    private boolean satisfiesEnforcement(List<AuthId> identities) {
         List<String> required = config.access().requiredSchemes();
         return required.isEmpty()
                 || required.contains(IP)
-                || who.stream().map(AuthId::scheme).anyMatch(required::contains);
+                || identities.stream().map(AuthId::scheme).anyMatch(required::contains);
     }
 
     /** The AdminServer's handshake uses the quorum trust store, which may trust other CAs than the client port does. */
@@ -218,7 +224,7 @@ final class ServerDataAccess implements DataAccess {
     /** Uses the ports that are open now, because a reconfiguration can change them. */
     private boolean needsCertificate(Sender sender) {
         InetSocketAddress plain = clients.address();
-        // While a port is being opened or moved, the stricter answer applies.
+        // While a port is being opened or moved, the stricter rule applies.
         boolean hasTlsPort = tls != null && (plain == null || clients.secureAddress() != null);
         return hasTlsPort
                 && !reaches(sender, plain)

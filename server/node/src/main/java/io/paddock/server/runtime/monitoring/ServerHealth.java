@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** Decides whether a server is alive and ready, from before its data loads until it has stopped. Any thread. */
+/** Decides whether a server is alive and ready, from before its data loads until it has stopped. Thread-safe. */
 public final class ServerHealth implements HealthSource {
 
     private static final long STALL_SECONDS_UNREADY = 10;
@@ -29,7 +29,7 @@ public final class ServerHealth implements HealthSource {
     private final MetricsConfig config;
     private final Metrics metrics;
 
-    // The thread that starts or stops the server writes these fields. The failing thread writes failed.
+    // The thread that starts or stops the server writes these fields. Only failed is written by the thread that fails.
     /** Null while the data loads, and once the server's threads are ending. */
     private volatile Running running;
 
@@ -50,7 +50,7 @@ public final class ServerHealth implements HealthSource {
         }
     }
 
-    /** The data is loaded, and the client port is open. */
+    /** Called when the data is loaded and the client port is open. */
     public void onStarted(ServerParts parts, RunMode runMode, LongSupplier clockMs) {
         Heartbeat heartbeat = new Heartbeat(
                 () -> CompletableFuture.allOf(
@@ -61,12 +61,12 @@ public final class ServerHealth implements HealthSource {
         running = new Running(parts.clients(), runMode, heartbeat);
     }
 
-    /** The server begins to move its clients away. */
+    /** Called when the server begins to move its clients to other servers. */
     public void onStopping() {
         stopping = true;
     }
 
-    /** The server's threads are about to end, so they answer no more questions. */
+    /** Called before the server's threads stop, after which they can no longer be queried. */
     public void onEnding() {
         stopping = true;
         Running was = running;
@@ -101,8 +101,8 @@ public final class ServerHealth implements HealthSource {
         }
         Mode mode = now.runMode().mode();
         if (now.clients().periods().isWritable()) {
-            // A leader change reaches all servers at once. A load balancer would find no ready server, and might cut
-            // the connections that they hold. The term ends if no leader appears in time.
+            // A leader change affects all servers at once. If they all reported not ready, a load balancer might cut
+            // the connections that they are holding open. The term ends if no leader is elected in time.
             return new Status(true, "ready: " + (mode == Mode.NOT_SERVING ? "leader change" : mode.text()));
         } else if (mode == Mode.READ_ONLY) {
             return new Status(allowReadOnly, "read-only: no quorum; only read-only clients can connect");
@@ -140,7 +140,10 @@ public final class ServerHealth implements HealthSource {
         return new Family("build_info", "gauge", List.of(new Family.Sample("", labels, 1)));
     }
 
-    /** The other gauges would read 0, which dashboards and alerts would take for real values. */
+    /**
+     * Returns the few metrics that are valid without data. The other gauges would read 0, which dashboards and alerts would mistake
+     * for real values.
+     */
     private List<Family> withoutData() {
         List<Family> families = new ArrayList<>();
         for (Metric gauge : List.of(Metric.UPTIME, Metric.SERVER_READY)) {

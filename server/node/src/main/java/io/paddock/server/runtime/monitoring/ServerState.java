@@ -52,13 +52,13 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements the operators' view of a running server. Each query runs on the thread that owns the data. Any thread. */
+/** Implements the operators' view of a running server. Each query runs on the thread that owns the data. Thread-safe. */
 final class ServerState implements ServerView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerState.class);
-    private static final long ANSWER_MS_MAX = 4_000;
+    private static final long QUERY_MS_MAX = 4_000;
 
-    /** What {@code cons} shows for a socket that waits for requests. */
+    /** The interest ops that {@code cons} shows for a socket that waits for requests. */
     private static final int INTEREST_READ = 1;
 
     private final ServerParts server;
@@ -105,10 +105,10 @@ final class ServerState implements ServerView {
 
     @Override
     public StatusView status() {
-        // Replica and loops are asked at once: health checks ask this all the time.
-        CompletableFuture<ReplicaStatus> asked = server.replicaThread().ask(Replica::status);
+        // Query the replica and the event loops in parallel, because health checks call this frequently.
+        CompletableFuture<ReplicaStatus> pending = server.replicaThread().ask(Replica::status);
         long outstanding = outstanding();
-        ReplicaStatus replica = join(asked);
+        ReplicaStatus replica = join(pending);
         return new StatusView(
                 replica.lastZxid(),
                 server.clients().port().connections(),
@@ -130,7 +130,8 @@ final class ServerState implements ServerView {
                 .filter(view -> view.session() != null)
                 .map(view -> view.session().id())
                 .toList();
-        // Of these alone: a leader knows the sessions of the whole ensemble, and nothing is written while it is asked.
+        // Fetch only these sessions' deadlines. A leader knows the sessions of the whole ensemble, and the query blocks
+        // its writes.
         Map<Long, Long> deadlines = replica(replica -> {
             Sequencer leader = replica.clients().sequencer();
             if (leader == null) {
@@ -208,7 +209,7 @@ final class ServerState implements ServerView {
         });
     }
 
-    /** Converts a time of the leader's session clock to the wall clock. */
+    /** Returns the offset that converts a time of the leader's session clock to the wall clock. */
     private static long wallOffsetMs(Sequencer leader) {
         return leader.clock().toStepTime(0)
                 + System.currentTimeMillis()
@@ -221,14 +222,14 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // To close does not fail.
+    @SuppressWarnings("FutureReturnValueIgnored") // Closing the capture cannot fail.
     public Map<Long, ? extends Collection<String>> ephemerals() {
-        CompletableFuture<EphemeralsCapture> asked =
+        CompletableFuture<EphemeralsCapture> pending =
                 server.replicaThread().ask(replica -> replica.tree().captureEphemerals());
         try {
-            return join(asked).paths();
+            return join(pending).paths();
         } finally {
-            asked.thenAccept(EphemeralsCapture::close); // Also one that comes too late.
+            pending.thenAccept(EphemeralsCapture::close); // Also closes a capture that arrives after the timeout.
         }
     }
 
@@ -285,7 +286,7 @@ final class ServerState implements ServerView {
                 watching.stream().mapToLong(WatchSummary::watches).sum());
     }
 
-    /** Clients of several loops may watch the same path. */
+    /** Counts the distinct watched paths, because clients of several event loops may watch the same path. */
     private int pathsOfAllShards() {
         long seed = ThreadLocalRandom.current().nextLong();
         return WatchedPaths.distinct(shards(shard -> shard.watches().captureDataPaths()), seed);
@@ -328,7 +329,7 @@ final class ServerState implements ServerView {
                 bytes += Files.size(file);
             }
         } catch (IOException gone) {
-            return bytes; // A file was purged while we looked: the sum is of what is left.
+            return bytes; // A file was purged meanwhile; return the partial sum.
         }
         return bytes;
     }
@@ -407,7 +408,7 @@ final class ServerState implements ServerView {
         try {
             return replica(replica -> {
                 ReplicaStatus status = replica.status();
-                // No local session is older than this process, and so than its secrets.
+                // A local session cannot be older than this process, so it was created with the current secrets.
                 long localProtected = passwords.protectsNewSessions() ? status.localSessions() : 0;
                 return new SecretStatus.Sessions(
                         replica.tree().protectedSessions(),
@@ -454,27 +455,27 @@ final class ServerState implements ServerView {
                 .sum();
     }
 
-    /** Ids of the threads of the event loops. */
+    /** Returns the thread ids of the event loops. */
     List<Long> loopThreads() {
         return shards(shard -> Thread.currentThread().getId());
     }
 
-    <T> T replica(Function<Replica, T> question) {
-        return join(server.replicaThread().ask(question));
+    <T> T replica(Function<Replica, T> query) {
+        return join(server.replicaThread().ask(query));
     }
 
-    <T> List<T> shards(Function<SessionShard, T> question) {
-        return join(server.clients().port().ask(question));
+    <T> List<T> shards(Function<SessionShard, T> query) {
+        return join(server.clients().port().ask(query));
     }
 
-    private static <T> T join(CompletableFuture<T> answer) {
+    private static <T> T join(CompletableFuture<T> result) {
         try {
-            return answer.get(ANSWER_MS_MAX, TimeUnit.MILLISECONDS);
+            return result.get(QUERY_MS_MAX, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while asking the server", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the server did not answer within " + ANSWER_MS_MAX + " ms", e);
+            throw new IllegalStateException("the server did not answer within " + QUERY_MS_MAX + " ms", e);
         }
     }
 }

@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Collects what operators ask about sessions from the journal, the replica and the event loops. Any thread. */
+/** Collects session information for operators from the journal, the replica and the event loops. Thread-safe. */
 record SessionQueries(ServerParts server, ServerState state) implements SessionSource {
 
-    /** What an event loop copies of a connection. The asking thread does the rest of the work. */
+    /** The fields that an event loop copies from a connection. The calling thread does the rest of the work. */
     private record Row(
             long session,
             InetSocketAddress address,
@@ -44,7 +44,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
     public Excerpt excerpt(Set<Long> sessions) {
         long receivedMs = server.machine().clock().wallMs();
         Mode mode = state.mode();
-        // In this order, a session that ends meanwhile has its end in the excerpt.
+        // Query the live state before the journal, so that the excerpt contains the end of a session that closes in
+        // between.
         Map<Long, Ephemerals> open = state.replica(replica -> open(replica, sessions));
         state.shards(shard -> sessions.stream()
                         .filter(id -> shard.connectionOf(id) != null)
@@ -61,7 +62,7 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                 open));
     }
 
-    /** Local sessions are not in the tree. */
+    /** Returns the open global sessions among these. Local sessions are not in the tree. */
     private static Map<Long, Ephemerals> open(Replica replica, Set<Long> sessions) {
         Tree tree = replica.tree();
         int pathsMax = sessions.size() == 1 ? SessionJournal.PATHS_MAX : 0;

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that the tree nears its limit, and that this leader refuses requests for lack of space. A line that names the largest subtrees is written when
- * they are known. docs/operations/troubleshooting.md quotes the lines. Owned by the replica thread.
+ * Logs that the tree nears its limit, and that this leader refuses requests for lack of space. A line that names the largest subtrees
+ * is written once they have been computed. docs/operations/troubleshooting.md quotes the lines. Owned by the replica thread.
  */
 public final class SpaceLog {
 
@@ -34,7 +34,10 @@ public final class SpaceLog {
     /** A path can be as long as a request. */
     private static final int PATH_CHARS_MAX = 300;
 
-    /** A leader announces its limit a moment after this server begins to serve. A leader that has not done so by now has none. */
+    /**
+     * A leader announces its limit a moment after this server begins to serve. If no announcement arrives within this time, the leader
+     * has no limit.
+     */
     private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Supplier<SpaceUsage> usage;
@@ -69,7 +72,7 @@ public final class SpaceLog {
     /**
      * Call before the replica thread starts.
      *
-     * @param error what a refused request fails with
+     * @param error the error code of a refused request
      */
     public static SpaceLog watch(ReplicaThread thread, LargestSubtrees subtrees, ErrorCode error) {
         SpaceLog log = new SpaceLog(() -> thread.replica().space(), subtrees::find, error, System.nanoTime());
@@ -116,11 +119,11 @@ public final class SpaceLog {
 
     /** Logs one refusal of each kind per minute. */
     void onRefused(SpaceRefusal refusal, long nowNanos) {
-        String ending = refusals.tryLog(refusal.kind(), nowNanos);
-        if (ending == null) {
+        String suffix = refusals.tryLog(refusal.kind(), nowNanos);
+        if (suffix == null) {
             return;
         }
-        String message = refused(refusal, usage.get()) + ending;
+        String message = refused(refusal, usage.get()) + suffix;
         switch (refusal.kind()) {
             case TREE, DISK, SESSIONS -> warnWithSubtrees(message);
             case EPHEMERALS_PER_SESSION, CHILDREN_PER_ZNODE -> LOG.warn("{}", message);
@@ -183,7 +186,7 @@ public final class SpaceLog {
         };
     }
 
-    /** Returns a sentence with a leading space, or nothing for an empty list. */
+    /** Returns a sentence with a leading space, or an empty string for an empty list. */
     private static String largest(List<Subtree> subtrees) {
         return subtrees.isEmpty()
                 ? ""
@@ -199,7 +202,10 @@ public final class SpaceLog {
                 + (subtree.znodes() == 1 ? " znode)" : " znodes)");
     }
 
-    /** Clients choose paths. A path must not end the quotation, start a line or reverse the direction of the text. */
+    /**
+     * Quotes and escapes a path, because clients choose paths. A path must not end the quotation, start a line or reverse the
+     * direction of the text.
+     */
     private static String quoted(Path path) {
         String text = path.toString();
         StringBuilder quoted = new StringBuilder("\"");

@@ -10,10 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Builds the lists of all watches for operators. The lists in flight together use at most a third of the heap. Any
- * thread.
- */
+/** Builds the lists of all watches for operators. The lists in flight together use at most a third of the heap. Thread-safe. */
 final class WatchLists {
 
     private final long bytesMax;
@@ -25,7 +22,10 @@ final class WatchLists {
         this.captures = captures;
     }
 
-    /** A view of a new one, made one at a time. Throws {@link ReportTooLong} if there is no room for it. */
+    /**
+     * Builds a new list and returns a view of it. Only one list is built at a time. Throws {@link ReportTooLong} if the list exceeds
+     * the remaining heap budget.
+     */
     synchronized <K, V> BudgetedMap<K, V> lend(Function<WatchList, Map<K, V>> view) {
         List<DataWatches> tables = captures.get();
         long othersBytes = lentBytes.get();
