@@ -4,7 +4,7 @@ import java.lang.reflect.Proxy;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the process exit with 0 after SIGTERM, where a JVM exits with 143. Container runtimes report any other code as an error.
+ * Makes the process exit with 0 after SIGTERM, instead of the JVM's usual 143. Container runtimes report any other code as an error.
  *
  * <p>A shutdown hook could set the code only by halting the JVM, which would cut off the hooks of agents and of the flight recorder.
  */

@@ -26,7 +26,7 @@ public final class ConfigQuery {
 
     private final List<Setting> entries;
 
-    /** The progress messages of the search for the client port, in ZooKeeper's words. */
+    /** The progress messages of the search for the client port, with ZooKeeper's wording. */
     private final StringBuilder search = new StringBuilder();
 
     private String port;
@@ -81,7 +81,7 @@ public final class ConfigQuery {
         return address.isEmpty() ? "localhost" : address;
     }
 
-    /** Whether {@link #port} is a TLS port. */
+    /** Returns true if {@link #port} is a TLS port. */
     public boolean isSecure() {
         return ssl;
     }
@@ -91,7 +91,7 @@ public final class ConfigQuery {
         return asUtf8(value(Keys.DATA_DIR));
     }
 
-    /** Empty if the file cannot be read. */
+    /** Returns the server id, or an empty string if the file cannot be read. */
     public String myid() {
         return myid;
     }
@@ -109,8 +109,8 @@ public final class ConfigQuery {
     }
 
     /**
-     * The server reads the file as ISO 8859-1, but ZooKeeper's script copies the bytes of {@code dataDir} into the path of the
-     * PID file. Service units name that path, so UTF-8 text keeps its meaning there.
+     * The server reads the file as ISO 8859-1, but ZooKeeper's script copies the bytes of {@code dataDir} into the path of the PID
+     * file. Service units refer to that path, so a value that is valid UTF-8 is decoded as UTF-8.
      */
     private static String asUtf8(String value) {
         String decoded = new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
@@ -138,12 +138,12 @@ public final class ConfigQuery {
         }
         // Even with a clientPort, the server listens only on the address in its own line.
         String ownKey = "server\\.0*" + myid.replaceFirst("\\+?0*(?=[0-9])", "");
-        takeOwnLine(entries, ownKey);
+        parseOwnLine(entries, ownKey);
         if (port.isEmpty()) {
             search.append("Client port not found in static config file. Looking in dynamic config file.\n");
         }
         if (port.isEmpty() || hasClientPort) {
-            takeOwnLine(parse(textOf(value(Keys.DYNAMIC_CONFIG_FILE))), ownKey);
+            parseOwnLine(parse(textOf(value(Keys.DYNAMIC_CONFIG_FILE))), ownKey);
         }
         if (port.isEmpty()) {
             search.append("Client port not found in the server configs\n");
@@ -151,7 +151,7 @@ public final class ConfigQuery {
     }
 
     /** Reads only the client addresses of the line, so that a mistake before the first semicolon does not matter. */
-    private void takeOwnLine(List<Setting> lines, String keyPattern) {
+    private void parseOwnLine(List<Setting> lines, String keyPattern) {
         String line = "";
         for (Setting entry : lines) {
             if (entry.key().matches(keyPattern)) {
@@ -160,7 +160,7 @@ public final class ConfigQuery {
         }
         String[] parts = line.replace(" ", "").replace("\t", "").split(";", 3);
         if (parts.length > 1) {
-            takeAddress(parts[1]);
+            parseAddress(parts[1]);
         }
         if (parts.length > 2) {
             secureInLine = parts[2];
@@ -172,12 +172,12 @@ public final class ConfigQuery {
         port = value(Keys.SECURE_CLIENT_PORT);
         address = value(Keys.SECURE_CLIENT_PORT_ADDRESS);
         if (port.isEmpty()) {
-            takeAddress(secureInLine);
+            parseAddress(secureInLine);
         }
     }
 
-    /** Takes the parts of {@code [host:]port} that are present. */
-    private void takeAddress(String text) {
+    /** Sets the address and the port from the parts of {@code [host:]port} that are present. */
+    private void parseAddress(String text) {
         int colon = text.lastIndexOf(':');
         if (colon >= 0) {
             address = text.substring(0, colon);
