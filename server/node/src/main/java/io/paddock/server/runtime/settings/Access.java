@@ -35,7 +35,10 @@ public record Access(
 
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
 
-    /** Logs each mistake in the authentication setup. A mistake never admits a client. The caller must stop the {@link #providers}. */
+    /**
+     * Logs each mistake in the authentication setup. A mistake never causes a client to be admitted. The caller must stop the
+     * {@link #providers}.
+     */
     public static Access of(AccessConfig config, SaslConfig sasl) {
         AuthOptions options = config.options();
         SessionPasswords passwords = SessionSecretFile.read(
@@ -86,7 +89,8 @@ public record Access(
             Decision decision = packets.accept(scheme, auth, identities);
             if (decision.outcome() != Decision.Outcome.ACCEPTED) {
                 failures.increment();
-                // Who mixes up the words of addauth sends a password in its place.
+                // A user who swaps the arguments of addauth sends a password as the scheme, so never log an unknown
+                // scheme.
                 String shown = scheme != null && scheme.matches("digest|ip|sasl|x509|world|auth|ensemble")
                         ? "scheme " + scheme
                         : "an unknown scheme";

@@ -34,7 +34,7 @@ public final class CoreSettings {
                 SpaceOptions.UNLIMITED);
     }
 
-    /** With the space limits, which depend on the heap. */
+    /** Returns the options including the space limits, which depend on the heap. */
     public static PrepareOptions prepare(ServerConfig config, MemoryBudget memory) {
         return prepare(config).with(space(config.limits().space(), memory));
     }
@@ -71,7 +71,7 @@ public final class CoreSettings {
                 passwords.protectsNewSessions());
     }
 
-    /** A server that is alone knows all sessions anyway. */
+    /** A standalone server knows all sessions anyway, so its sessions are always global. */
     private static SessionScope newSessions(ServerConfig config) {
         if (config.ensemble() == null || !config.sessions().local()) {
             return SessionScope.GLOBAL;
@@ -79,7 +79,7 @@ public final class CoreSettings {
         return config.sessions().localUntilEphemeral() ? SessionScope.LOCAL_UNTIL_EPHEMERAL : SessionScope.LOCAL;
     }
 
-    /** The number of event loops for clients. */
+    /** Returns the number of event loops for clients. */
     public static int ioThreads(ServerConfig config) {
         int threads = config.listen().ioThreads();
         return threads > 0 ? threads : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);

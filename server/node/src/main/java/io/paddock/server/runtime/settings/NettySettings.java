@@ -3,21 +3,24 @@ package io.paddock.server.runtime.settings;
 /** Sets the system properties that Netty reads when it is loaded. */
 public final class NettySettings {
 
-    /** By default it writes down where every 128th buffer was made: a few percent of each read. */
+    /** By default, Netty records where every 128th buffer was allocated, which costs a few percent of each read. */
     private static final String LEAK_DETECTION = "io.netty.leakDetection.level";
 
-    /** By default the first buffer starts Java's flight recorder, to report buffers to it. */
+    /** By default, Netty's first buffer allocation starts the JDK Flight Recorder, in order to report buffer events. */
     private static final String FLIGHT_RECORDING = "io.netty.jfr.enabled";
 
-    /** Java's TLS, below it. By default a client of version 1.2 may ask for one handshake after the other. */
+    /** A property of the JDK's TLS engine, which Netty uses. By default, a TLS 1.2 client may request any number of renegotiations. */
     private static final String NO_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
-    /** For names of connections that nobody reads. By default it asks every network card, and warns if none has an address. */
+    /**
+     * Netty uses this only for channel ids, which Paddock never reads. By default, Netty scans all network interfaces, and warns if
+     * none has a hardware address.
+     */
     private static final String MACHINE = "io.netty.machineId";
 
     private NettySettings() {}
 
-    /** To be called before anything of it is used. What somebody has set stays. */
+    /** Sets each property unless it is already set. Call before any Netty class is used. */
     public static void apply() {
         System.getProperties().putIfAbsent(LEAK_DETECTION, "disabled");
         System.getProperties().putIfAbsent(FLIGHT_RECORDING, "false");

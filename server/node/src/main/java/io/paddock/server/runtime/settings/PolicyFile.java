@@ -24,8 +24,11 @@ public final class PolicyFile {
     /** About 15,000 grants. */
     private static final int BYTES_MAX = 1 << 20;
 
-    /** {@code error} says why the file cannot be used now, or is null. {@code changedMs} is when the fingerprint last changed, and {@code
-     * modeChangedMs} when the mode or the audited identities did. */
+    /**
+     * @param changedMs when the fingerprint last changed
+     * @param modeChangedMs when the mode or the audited identities last changed
+     * @param error why the file cannot be used now, or null
+     */
     record State(Policy policy, long changedMs, long modeChangedMs, String error) {}
 
     private final Path file;
@@ -73,7 +76,10 @@ public final class PolicyFile {
         return state;
     }
 
-    /** Loads a changed file once two calls have seen it the same. Keeps trying after a failure, because a chmod does not show as a change. */
+    /**
+     * Loads a changed file once it is unchanged between two calls. Keeps trying after a failure, because a chmod does not show as a
+     * change.
+     */
     void refresh() {
         List<FileState> before = seen;
         seen = FileState.of(List.of(file));

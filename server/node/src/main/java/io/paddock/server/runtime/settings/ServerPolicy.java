@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The access policy of a running server: reloads the file, gives each event loop its guard, and counts and logs refusals. Without a file it allows
- * everything and starts no thread. Any thread.
+ * The access policy of a running server: reloads the file, gives each event loop its guard, and counts and logs refusals. Without a
+ * file it allows everything and starts no thread. Thread-safe.
  */
 public final class ServerPolicy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerPolicy.class);
@@ -43,11 +43,11 @@ public final class ServerPolicy implements AutoCloseable {
     private static final int LOGGED_CHARS_MAX = 500;
 
     private final AccessConfig config;
-    /** Null without a policy, like the next two. */
+    /** Null without a policy, like the next two fields. */
     private final PolicyFile file;
 
     private final ScheduledExecutorService reloads;
-    /** For the checks outside a session. Guarded by itself. */
+    /** The guard for checks outside a session. Guarded by its own monitor. */
     private final PolicyGuard shared;
 
     private final long guardBytes;
@@ -56,7 +56,10 @@ public final class ServerPolicy implements AutoCloseable {
     private final LongAdder events = new LongAdder();
     private final LongAdder connections = new LongAdder();
     private final LogLimiter warnings = new LogLimiter(10, "", 32);
-    /** An audit can report every request, so a repeated refusal must not take the limiter's lock. Any loop writes this. */
+    /**
+     * The time of the last warning. In audit mode every request may be reported, so a repeated refusal must not take the limiter's
+     * lock. Written by any event loop.
+     */
     private volatile long warnedNanos = System.nanoTime() - REPEAT_NANOS;
 
     /** Throws {@link InvalidPolicy} if the file cannot be used. */
@@ -71,7 +74,7 @@ public final class ServerPolicy implements AutoCloseable {
                 : Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("paddock-access-policy", true));
     }
 
-    /** A server whose reloads have ended must stop, because it would keep revoked grants unnoticed. */
+    /** Starts the reloads. If they fail unexpectedly, the server must stop, because it would silently keep revoked grants. */
     public void start(Metrics metrics, Consumer<Throwable> onFailure) {
         if (file == null) {
             return;
@@ -119,16 +122,16 @@ public final class ServerPolicy implements AutoCloseable {
     }
 
     /** Checks a command that concerns the whole tree. */
-    public boolean allows(Action action, List<AuthId> who, boolean isConsole) {
+    public boolean allows(Action action, List<AuthId> identities, boolean isConsole) {
         if (file == null) {
             return true;
         }
         synchronized (shared) {
-            return shared.check(shared.subject(null, who, isConsole), action, Path.ROOT);
+            return shared.check(shared.subject(null, identities, isConsole), action, Path.ROOT);
         }
     }
 
-    /** Whether a response to this address must omit the names of znodes. Nothing fails, so this is no refusal. */
+    /** Returns true if a response to this address must omit znode names. The request still succeeds, so it does not count as a refusal. */
     public boolean hidesNamesFrom(InetSocketAddress client) {
         if (file == null || policy().grantsOf(identitiesOf(client)).allows(Action.LIST_PATHS, Path.ROOT)) {
             return false;

@@ -27,12 +27,12 @@ public final class ServerTls implements AutoCloseable {
     private final ServerConfig config;
     private final LiveTls clients;
     private final LiveTls servers;
-    /** Whose certificates make a server; null without TLS among servers. */
+    /** Checks that a certificate belongs to a member of the ensemble; null without TLS between servers. */
     private final MemberCertificates members;
 
     private final LiveTls operators;
     private final LiveTls scrapers;
-    /** Null if this server speaks no TLS. */
+    /** Null if this server does not use TLS. */
     private final Renewal renewal;
 
     /** Reads the stores that the configuration names. */
@@ -78,14 +78,14 @@ public final class ServerTls implements AutoCloseable {
         return tls.nativeEngine() ? LiveTls.nativeForClients(tls.clients()) : LiveTls.forClients(tls.clients());
     }
 
-    /** The members are others, or others are proposed. Any thread. */
+    /** Called when the current or the proposed members change. Any thread may call this. */
     public void onMembersChanged(Ensemble current, Ensemble proposed) {
         if (members != null) {
             members.set(current, proposed);
         }
     }
 
-    /** For connections to other servers; null if they are plain. */
+    /** Returns the TLS setup for connections between servers, or null if they use plaintext. */
     public PeerTls servers() {
         boolean dials = config.tls().serversDial();
         return servers == null
@@ -93,24 +93,24 @@ public final class ServerTls implements AutoCloseable {
                 : new PeerTls(servers, dials, !dials || config.tls().serverUnification());
     }
 
-    /** What the AdminServer takes; null for plain connections alone. */
+    /** Returns the AdminServer's TLS setup, or null if it accepts only plaintext. */
     public Https adminPort() {
         return operators == null ? null : new Https(operators, config.admin().plainToo(), "the AdminServer");
     }
 
-    /** For {@code metricsProvider.httpsPort}; null if that port is not opened. */
+    /** Returns the TLS setup for {@code metricsProvider.httpsPort}, or null if that port is not opened. */
     public Https metricsPort() {
         return scrapers == null
                 ? null
                 : new Https(scrapers, config.metrics().httpsTakesPlaintext(), "the metrics port");
     }
 
-    /** What the port for TLS takes; null if this server has no stores for clients. */
+    /** Returns the TLS setup for the secure client port, or null if this server has no stores for clients. */
     public ClientTls secureClientPort() {
         return clients == null ? null : clientTls(false);
     }
 
-    /** What {@code clientPort} takes; null for plain connections alone. */
+    /** Returns the TLS setup for {@code clientPort}, or null if it accepts only plaintext. */
     public ClientTls clientPort() {
         return config.tls().clientUnification() ? clientTls(true) : null;
     }
@@ -120,7 +120,7 @@ public final class ServerTls implements AutoCloseable {
                 clients, plainToo, login(), !plainToo && config.tls().dropsEarly());
     }
 
-    /** What those are called who show a certificate, clients and operators alike. */
+    /** Returns the authenticator that derives identities from the certificates of clients and operators. */
     public CertificateAuthenticator login() {
         return new CertificateAuthenticator(
                 new CertificateName(config.tls().clientName()),

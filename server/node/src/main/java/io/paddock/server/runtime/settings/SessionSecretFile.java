@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public final class SessionSecretFile {
     private static final int BYTES_MAX = 1 << 16;
 
-    /** What to do after a warning. Live sessions may have passwords from the line as it is. */
+    /** The advice that follows a warning. Live sessions may have passwords that were derived from the uncorrected line. */
     public static final String REMEDY =
             "Replace the secret by a rotation (docs/security/authentication.md#session-secret),"
                     + " because sessions that got their passwords from this line expire if you only correct it.";
@@ -22,9 +22,10 @@ public final class SessionSecretFile {
     private SessionSecretFile() {}
 
     /**
-     * The file is null if none is configured. Comments may have any encoding. Throws {@link InvalidSecrets} with the file and the cause.
+     * The file is null if none is configured. Comments may have any encoding. Throws {@link InvalidSecrets} with the file and the
+     * cause.
      *
-     * @param warnings takes sentences about each line that is valid, but probably a mistake
+     * @param warnings receives a message for each line that is valid, but probably a mistake
      */
     public static SessionPasswords read(Path file, Consumer<String> warnings) {
         if (file == null) {

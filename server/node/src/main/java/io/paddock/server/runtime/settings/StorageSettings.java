@@ -21,7 +21,7 @@ public final class StorageSettings {
                 storage.trustEmpty(),
                 storage.createDatabase(),
                 storage.digests(),
-                config.ensemble() == null, // A leader does it by transactions.
+                config.ensemble() == null, // In an ensemble, the leader removes orphaned ephemerals.
                 storage.commitLogTxns(),
                 HeapBudget.SHARES.commitLogBytes(),
                 CoreSettings.prepare(config).recordBytesMax(),
