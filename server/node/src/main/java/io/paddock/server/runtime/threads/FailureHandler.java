@@ -5,9 +5,9 @@ package io.paddock.server.runtime.threads;
 public interface FailureHandler {
 
     /**
-     * Called as the last thing that the thread does.
+     * Called as the thread's last action.
      *
-     * @param thread whose outermost loop met the cause
+     * @param thread the name of the thread whose outermost loop caught the exception
      */
     void failed(String thread, Throwable cause);
 }

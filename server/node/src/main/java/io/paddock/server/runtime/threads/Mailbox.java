@@ -3,20 +3,20 @@ package io.paddock.server.runtime.threads;
 import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
 
 /**
- * What a thread is asked to do: any thread posts, the owner takes all that is there and sleeps when there is nothing.
+ * The work queue of one thread. Any thread may post an entry. The owner takes the entries, and sleeps while there are none.
  *
- * <p>It has no bound of its own: its entries are batches, at most one in flight for each burst of a client loop, and the
- * requests inside are bounded by the limit of outstanding requests.
+ * <p>The queue itself is unbounded. Its entries are batches, at most one for each burst of a client event loop, and the limit on
+ * outstanding requests bounds the requests in them.
  */
 public final class Mailbox<T> {
 
-    /** The atomic one of its kind: the other is built on Unsafe, which newer Java machines complain of. */
+    /** The atomic variant of the queue, because the other variant uses Unsafe, which newer JVMs warn about. */
     private final MpscUnboundedAtomicArrayQueue<T> queue = new MpscUnboundedAtomicArrayQueue<>(1024);
 
     private final WaitStrategy waiting;
-    /** Written by the owner before it looks a last time and sleeps, read by who posts. */
+    /** Set by the owner before its last check of the queue, and read by the threads that post. */
     private volatile boolean asleep;
-    /** For {@link #busyNanos}: written by the owner, read by any thread. */
+    /** Used by {@link #busyNanos}. Written by the owner, read by any thread. */
     private volatile boolean owned;
 
     private volatile long ownedSinceNanos;
@@ -25,7 +25,7 @@ public final class Mailbox<T> {
     /** 0 while the owner is awake. */
     private volatile long asleepSinceNanos;
 
-    /** One whose owner sleeps when there is nothing. */
+    /** Creates a mailbox whose owner parks while it is empty. */
     public Mailbox() {
         this(new ParkingWait());
     }
@@ -34,7 +34,7 @@ public final class Mailbox<T> {
         this.waiting = waiting;
     }
 
-    /** The calling thread takes from now on. */
+    /** Makes the calling thread the owner. */
     public void own() {
         waiting.own();
         ownedSinceNanos = System.nanoTime();
@@ -49,7 +49,7 @@ public final class Mailbox<T> {
         }
     }
 
-    /** The next entry, or null. Owner only. */
+    /** Returns the next entry, or null. Only the owner may call this. */
     public T poll() {
         return queue.poll();
     }
@@ -58,7 +58,7 @@ public final class Mailbox<T> {
         return queue.isEmpty();
     }
 
-    /** Returns when there is something to take, after that many nanoseconds, or for no reason. Owner only. */
+    /** Waits until an entry arrives or the time has passed. May return spuriously. Only the owner may call this. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
     public void await(long nanos) {
         waiting.settle();
@@ -70,12 +70,15 @@ public final class Mailbox<T> {
             asleepSinceNanos = 0;
             idleNanos += System.nanoTime() - startNanos - workedNanos; // One writer.
         } else {
-            waiting.await(0); // Or a flood in the mailbox would keep it from what comes by another way.
+            waiting.await(0); // Poll anyway, so that a busy mailbox does not starve network events.
         }
         asleep = false;
     }
 
-    /** How long the owner has not slept since it became one; inexact while it falls asleep or wakes. Any thread. */
+    /**
+     * Returns how long the owner has been awake since it called {@link #own}. The value is inexact while the owner falls asleep or
+     * wakes. Any thread may call this.
+     */
     public long busyNanos() {
         if (!owned) {
             return 0;

@@ -3,7 +3,7 @@ package io.paddock.server.runtime.threads;
 import io.paddock.server.peerport.transport.PeerLoop;
 import java.util.concurrent.locks.LockSupport;
 
-/** A thread that drives the connections to other servers waits for what comes by them. */
+/** Waits in the {@link PeerLoop}, so that the thread also handles network events from other servers. */
 final class PeerLoopWait implements WaitStrategy {
 
     private static final long CLOSED_NANOS_MAX = 1_000_000;
@@ -22,7 +22,7 @@ final class PeerLoopWait implements WaitStrategy {
     @Override
     public long await(long nanosMax) {
         if (loop.isClosed()) {
-            LockSupport.parkNanos(this, Math.min(nanosMax, CLOSED_NANOS_MAX)); // Nothing else would wait then.
+            LockSupport.parkNanos(this, Math.min(nanosMax, CLOSED_NANOS_MAX)); // A closed loop does not block.
             return 0;
         }
         return loop.run(nanosMax);

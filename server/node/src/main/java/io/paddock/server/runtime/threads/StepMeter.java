@@ -70,7 +70,7 @@ final class StepMeter implements StepListener {
         changesRemoved = removed;
     }
 
-    /** The replica's counts restart from 0 with each role, and after a restore. */
+    /** The replica's counts restart from 0 with each role change, and after a restore. */
     private static long increase(long before, long now) {
         return now < before ? now : now - before;
     }

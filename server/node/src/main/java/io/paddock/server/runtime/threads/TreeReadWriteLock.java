@@ -6,13 +6,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * The read-write lock of the tree. Any number of client event loops may share it, each for a burst of requests. The
- * replica thread holds it exclusively for a batch of commits. No thread holds it during I/O.
+ * The read-write lock of the tree. Any number of client event loops may share it, each for a burst of requests. The replica thread
+ * holds it exclusively for a batch of commits. No thread holds it during I/O.
  *
- * <p>While the replica neither holds nor awaits the lock, a loop acquires it with one atomic operation. A waiting
- * replica holds a second lock, {@code door}, on which later readers queue. So the replica gets the lock as soon as the
- * current readers have released it. Without {@code door}, overlapping readers could starve the replica. The replica may
- * do other work while it waits, and is woken when a reader unlocks. Not reentrant.
+ * <p>While the replica neither holds nor awaits the lock, a loop acquires it with one atomic operation. A waiting replica holds a
+ * second lock, {@code door}, which acts as a turnstile: later readers queue on it. So the replica gets the lock as soon as the current
+ * readers have released it. Without {@code door}, overlapping readers could starve the replica. The replica may do other work while it
+ * waits, and is woken when a reader unlocks. Not reentrant.
  */
 public final class TreeReadWriteLock implements ReadGate, TreeLock {
 
@@ -23,7 +23,7 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
     /** Accessed only by the replica thread. */
     private long writeStamp;
 
-    /** Null unless the replica holds the door and is busy elsewhere. */
+    /** The action that wakes the replica. Null unless the replica holds {@code door} and is doing other work. */
     private volatile Runnable callWriter;
 
     private Runnable wakeWriter = () -> {};
@@ -31,7 +31,7 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
     private final ThreadLocal<long[]> stamps = ThreadLocal.withInitial(() -> new long[1]);
 
     @Override
-    @SuppressWarnings("LockNotBeforeTry") // It only waits at the door.
+    @SuppressWarnings("LockNotBeforeTry") // The lock is taken only to wait until the writer releases it.
     public void enter() {
         long stamp = doorHeld ? 0 : lock.tryReadLock();
         if (stamp == 0) {
@@ -68,14 +68,14 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
         releaseDoor();
     }
 
-    /** After a failure, the door is held until this thread gets the lock or calls {@link #releaseDoor}. */
+    /** After a failure, this thread holds {@code door} until it gets the lock or calls {@link #releaseDoor}. */
     @Override
     public boolean tryLockExclusive() {
         writeStamp = lock.tryWriteLock();
         if (writeStamp == 0) {
             holdDoor();
             callWriter = wakeWriter;
-            writeStamp = lock.tryWriteLock(); // The last one may have left without a call.
+            writeStamp = lock.tryWriteLock(); // The last reader may have left before callWriter was set.
         }
         if (writeStamp != 0) {
             releaseDoor();
@@ -88,7 +88,7 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
         lock.unlockWrite(writeStamp);
     }
 
-    @SuppressWarnings("LockNotBeforeTry") // It is held across the steps of its thread.
+    @SuppressWarnings("LockNotBeforeTry") // The lock is held across steps of the replica thread.
     private void holdDoor() {
         if (!doorHeld) {
             door.lock();
@@ -96,7 +96,7 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
         }
     }
 
-    /** Does nothing if this thread does not hold it. */
+    /** Releases {@code door}. Does nothing if this thread does not hold it. */
     void releaseDoor() {
         if (doorHeld && door.isHeldByCurrentThread()) {
             callWriter = null;

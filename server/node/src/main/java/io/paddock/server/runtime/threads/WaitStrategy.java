@@ -1,25 +1,25 @@
 package io.paddock.server.runtime.threads;
 
-/** How a thread waits while its {@link Mailbox} is empty. Owned by that thread, but for {@link #wake}. */
+/** How a thread waits while its {@link Mailbox} is empty. Owned by that thread, except for {@link #wake}. */
 interface WaitStrategy {
 
-    /** The calling thread waits here from now on. */
+    /** Makes the calling thread the one that waits. */
     default void own() {}
 
-    /** Ends what it has begun, before it looks a last time whether there is something to take. */
+    /** Runs pending tasks. Called before the thread checks its mailbox for the last time and sleeps. */
     default void settle() {}
 
     /**
-     * Returns after that time, when it is woken, or for no reason. It does not wait if the time is not positive. What
-     * comes by another way than the mailbox is taken in here.
+     * Waits until the time has passed or {@link #wake} is called, and may return spuriously. Does not wait if the time is not
+     * positive. Work from sources other than the mailbox is handled within this call.
      *
-     * @return nanoseconds of that in which it has worked
+     * @return the nanoseconds of this call that were spent working
      */
     long await(long nanosMax);
 
-    /** Any thread. */
+    /** Any thread may call this. */
     void wake();
 
-    /** Whether nothing comes by another way than the mailbox, or not any more. */
+    /** Returns true if there is no source of work other than the mailbox, or if that source has closed. */
     boolean isOver();
 }
