@@ -34,16 +34,22 @@ public final class AcceptingHandler extends SslHandler {
         private final boolean paced;
         private ChannelHandlerContext context;
 
-        /** Null unless a step other than the first is under way. Who leaves during the first has said nothing. */
+        /**
+         * Null unless a step after the first is in flight. A peer that disconnects during the first step cannot have sent application
+         * data.
+         */
         private DelayedInputShutdown delayedEnd;
 
         private int count;
 
-        /** Null before the first. */
+        /** The most recent step; null before the first. */
         private Runnable last;
-        /** Raised by the loop, lowered by who calculates: the next step may come before the last has returned. */
-        private final AtomicInteger underWay = new AtomicInteger();
-        /** When the last step ended. Written by who calculates. */
+        /**
+         * The number of steps in flight. Incremented by the event loop and decremented by the handshake thread. The next step may
+         * arrive before the previous one has returned.
+         */
+        private final AtomicInteger inFlight = new AtomicInteger();
+        /** When the last step ended. Written by the handshake thread. */
         private volatile long endedNanos;
 
         Steps(HandshakeQueue queue, boolean paced) {
@@ -59,25 +65,25 @@ public final class AcceptingHandler extends SslHandler {
                 context.pipeline().addBefore(context.name(), null, delayedEnd);
             }
             int number = ++count;
-            last = () -> calculate(step, number);
-            underWay.incrementAndGet();
+            last = () -> runStep(step, number);
+            inFlight.incrementAndGet();
             queue.add(last, hasBegun);
         }
 
-        private void calculate(Runnable step, int number) {
+        private void runStep(Runnable step, int number) {
             EventExecutor loop = context.executor();
             try {
                 step.run();
-                // Behind the task by which Netty goes on with what has come.
+                // Runs after the task in which Netty continues with the buffered input.
                 loop.execute(() -> onResumed(number));
-                if (paced) { // A loop looks at its sockets before it runs what was scheduled.
+                if (paced) { // An event loop polls its sockets before it runs scheduled tasks.
                     loop.schedule(() -> {}, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly(LOOP_WAIT_MS_MAX);
                 }
             } catch (RejectedExecutionException ended) {
-                // The port is closed: nobody is left.
+                // The port is closed, so the connection is gone.
             } finally {
                 endedNanos = System.nanoTime();
-                underWay.decrementAndGet();
+                inFlight.decrementAndGet();
             }
         }
 
@@ -89,16 +95,16 @@ public final class AcceptingHandler extends SslHandler {
             }
         }
 
-        boolean isUnderWay() {
-            return underWay.get() > 0;
+        boolean isInFlight() {
+            return inFlight.get() > 0;
         }
     }
 
     private final Steps steps;
 
     /**
-     * @param paced the engine leaves most of a step to the loop, as the native one does: the next step then waits for that, so that
-     *     clients with a session are served between any two
+     * @param paced true if the engine does most of a step's work on the event loop, as the native engine does. The next step then
+     *     waits for that work, so that clients with a session are served between any two steps
      */
     AcceptingHandler(SSLEngine engine, HandshakeQueue queue, boolean paced) {
         this(engine, new Steps(queue, paced));
@@ -109,14 +115,14 @@ public final class AcceptingHandler extends SslHandler {
         this.steps = steps;
     }
 
-    /** Whether the other side waits for a step of this server, or has had less than this time since the last. */
+    /** Returns true if a handshake step is queued or running, or ended less than {@code answerMs} ago. */
     public boolean isAwaited(long answerMs) {
-        return steps.isUnderWay()
+        return steps.isInFlight()
                 || (steps.last != null
                         && System.nanoTime() - steps.endedNanos < TimeUnit.MILLISECONDS.toNanos(answerMs));
     }
 
-    /** Returns whether the engine is faster with so many bytes in an array than in direct memory, although that takes a copy. */
+    /** Returns true if the engine processes this many bytes faster from an array than from direct memory, even with the extra copy. */
     public boolean prefersArray(int bytes) {
         return bytes <= ARRAY_BYTES_MAX && !(engine() instanceof ReferenceCounted);
     }
@@ -143,9 +149,12 @@ public final class AcceptingHandler extends SslHandler {
         super.handlerAdded(ctx);
     }
 
-    /** Nothing can be sent while a step is under way: Netty would try for seconds, and then warn. */
+    /**
+     * Skips the TLS close_notify if the handshake has not finished. Nothing can be sent during a step, so Netty would retry for
+     * seconds and then log a warning.
+     */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // It is the promise.
+    @SuppressWarnings("FutureReturnValueIgnored") // The returned future is the caller's promise.
     public void close(ChannelHandlerContext ctx, ChannelPromise promise) throws Exception {
         if (!handshakeFuture().isDone()
                 || handshakeFuture().cause() instanceof SslHandshakeTimeoutException
@@ -158,7 +167,7 @@ public final class AcceptingHandler extends SslHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        if (steps.isUnderWay()) {
+        if (steps.isInFlight()) {
             steps.queue.remove(steps.last);
         }
         super.channelInactive(ctx);

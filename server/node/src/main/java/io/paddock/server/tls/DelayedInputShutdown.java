@@ -38,7 +38,7 @@ final class DelayedInputShutdown extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** All that has come is decrypted: an end takes its course, and this handler leaves. */
+    /** Called when all received data is decrypted. Passes on a delayed end of input, and removes this handler. */
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
     void release() {
         if (context.isRemoved()) {

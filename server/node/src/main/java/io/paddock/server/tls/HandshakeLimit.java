@@ -14,7 +14,7 @@ import io.netty.util.concurrent.Future;
  */
 final class HandshakeLimit extends ChannelDuplexHandler {
 
-    /** More than any handshake has: Java takes no message of more than 32 KB. */
+    /** More than any handshake needs: Java accepts no handshake message above 32 KB. */
     static final int BYTES_MAX = 128 << 10;
 
     private final Future<?> handshake;
@@ -47,7 +47,7 @@ final class HandshakeLimit extends ChannelDuplexHandler {
         ctx.fireChannelRead(message);
     }
 
-    /** The handler that encrypts asks for more, as long as it has no handshake. */
+    /** Suppresses reads above the limit. The TLS handler keeps requesting data until its handshake is complete. */
     @Override
     public void read(ChannelHandlerContext ctx) {
         if (!full) {

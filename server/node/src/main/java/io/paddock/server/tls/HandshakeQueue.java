@@ -27,7 +27,7 @@ final class HandshakeQueue {
         this.threads = threads;
     }
 
-    /** A step of a handshake, for which one has been calculated before or not. */
+    /** Queues a handshake step. {@code hasBegun} is true if an earlier step of the same handshake has run. */
     void add(Runnable step, boolean hasBegun) {
         synchronized (this) {
             (hasBegun ? begun : fresh).add(step);
@@ -39,7 +39,7 @@ final class HandshakeQueue {
         threads.execute(this::runNext);
     }
 
-    /** Its connection has ended. Nothing happens if it was taken already. */
+    /** Removes the step of a closed connection. Does nothing if the step has already started. */
     synchronized void remove(Runnable step) {
         if (!begun.remove(step)) {
             fresh.remove(step);
@@ -57,7 +57,7 @@ final class HandshakeQueue {
         }
     }
 
-    /** Null if there is none: then the thread that asks is idle. */
+    /** Returns the next step. If there is none, returns null and counts the calling thread as idle. */
     private synchronized Runnable next() {
         if (!begun.isEmpty()) {
             return begun.remove();

@@ -38,105 +38,108 @@ public final class LiveTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(LiveTls.class);
 
-    /** What a certificate may have left without a warning: enough for those who renew by hand. */
-    private static final Duration WARNING = Duration.ofDays(30);
+    /** A certificate that expires within this time causes a warning. That leaves enough time for a manual renewal. */
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
-    /** Also when very many come at once. Who says nothing at all is closed sooner, by the port that it came to. */
+    /**
+     * The handshake timeout, long enough for a large burst of connections. A peer that sends nothing at all is disconnected sooner, by
+     * its port.
+     */
     private static final long HANDSHAKE_MS_MAX = 30_000;
 
-    /** Of those who calculate, at least, where they wait for answers of others most of the time. */
-    private static final int ASKING_THREADS = 8;
+    /** The minimum number of handshake threads if they mostly wait for DNS or revocation checks. */
+    private static final int BLOCKING_THREADS_MIN = 8;
 
-    /** To read a store takes much longer than to look whether it has changed. */
-    private static final int LOOKS_BETWEEN_TRIES = 30;
+    /** After a failed load, this many checks pass before the next attempt. Loading a store costs much more than checking it for changes. */
+    private static final int CHECKS_BETWEEN_RETRIES = 30;
 
-    private final String whom;
+    private final String peerKind;
     private final TlsSettings settings;
-    /** Null for the checks that the settings name. */
+    /** The certificate check for members of the ensemble; null to use the checks from the settings. */
     private final PeerCheck members;
 
-    /** Calculates handshakes. What waits for it is bounded by the number of connections. */
-    private final Executor calculator;
+    /** Runs the handshake steps. The number of connections bounds its queue. */
+    private final Executor handshakeThreads;
 
     private final HandshakeQueue queue;
 
-    /** Null until the stores could be loaded for the first time. Written by the thread of {@link Renewal}, read by all. */
+    /** Null until the stores have been loaded for the first time. Written by the thread of {@link Renewal}, read by any thread. */
     private volatile TlsContext context;
 
-    /** Why {@link #context} is null; written like it. */
+    /** The reason why {@link #context} is null. Written by the same thread. */
     private volatile String unusable;
 
     private final boolean wantsNative;
-    /** Of {@link #context}, and written like it; null while Java's engine encrypts. */
+    /** The native engines for {@link #context}, written by the same thread. Null while the JDK engine is in use. */
     private volatile NativeEngines nativeEngines;
 
-    private List<FileState> inForce;
-    /** At the last look, if that was not what is in force. */
+    private List<FileState> loaded;
+    /** The state of the files at the last check, if it differed from the loaded state. */
     private List<FileState> changed;
 
-    private String complaint;
-    /** Looks until files that could not be used are tried again, unless they change before. */
-    private int pause;
+    private String lastProblem;
+    /** The number of checks until unusable files are loaded again, unless they change first. */
+    private int checksUntilRetry;
 
-    private LiveTls(String whom, TlsSettings settings, PeerCheck members, boolean wantsNative) {
+    private LiveTls(String peerKind, TlsSettings settings, PeerCheck members, boolean wantsNative) {
         this.wantsNative = wantsNative;
-        this.whom = whom;
+        this.peerKind = peerKind;
         this.settings = settings;
         this.members = members;
-        // A name service or an authority may be asked about certificates, and be slow.
-        boolean asking = members != null || settings.asksOthers();
+        // Checking a certificate may need DNS or a CA's revocation service, and either can be slow.
+        boolean mayBlock = members != null || settings.asksOthers();
         int cores = Runtime.getRuntime().availableProcessors();
-        int threads = asking ? Math.max(ASKING_THREADS, 2 * cores) : Math.max(1, cores / 2);
-        calculator = calculator("paddock-tls-" + whom, threads);
-        queue = new HandshakeQueue(calculator, threads);
+        int threads = mayBlock ? Math.max(BLOCKING_THREADS_MIN, 2 * cores) : Math.max(1, cores / 2);
+        handshakeThreads = newPool("paddock-tls-" + peerKind, threads);
+        queue = new HandshakeQueue(handshakeThreads, threads);
         List<FileState> files = FileState.of(settings.files());
         try {
             if (settings.keyStore() == null && settings.supplierClass() == null) {
                 unusable = settings.prefix() + "keyStore.location is not set";
                 LOG.error(
                         "TLS for {}: all TLS connections are refused: {}. Set it and restart the server",
-                        whom,
+                        peerKind,
                         unusable);
                 return;
             }
             use(load());
-            inForce = files;
-            LOG.info("TLS for {}: {}", whom, description());
+            loaded = files;
+            LOG.info("TLS for {}: {}", peerKind, description());
         } catch (TlsProblem problem) {
-            complain(problem.getMessage());
+            logProblem(problem.getMessage());
         }
     }
 
-    /** Reads the stores. */
+    /** Loads the stores for client connections. */
     public static LiveTls forClients(TlsSettings settings) {
         return new LiveTls("clients", settings, null, false);
     }
 
-    /** As {@link #forClients}, with the native engine if that can do what the settings say. */
+    /** Like {@link #forClients}, but uses the native engine if it supports the settings. */
     public static LiveTls nativeForClients(TlsSettings settings) {
         return new LiveTls("clients", settings, null, true);
     }
 
-    /** Reads the stores. */
+    /** Loads the stores for the AdminServer. */
     public static LiveTls forOperators(TlsSettings settings) {
         return new LiveTls("operators", settings, null, false);
     }
 
-    /** Reads the stores. */
+    /** Loads the stores for the metrics port. */
     public static LiveTls forScrapers(TlsSettings settings) {
         return new LiveTls("metrics", settings, null, false);
     }
 
     /**
-     * Reads the stores.
+     * Loads the stores for connections between servers.
      *
-     * @param members which of those who show a certificate are servers of this ensemble
+     * @param members decides whether a certificate belongs to a server of this ensemble
      */
     public static LiveTls forServers(TlsSettings settings, PeerCheck members) {
         return new LiveTls("servers", settings, members, false);
     }
 
-    private static Executor calculator(String name, int threads) {
+    private static Executor newPool(String name, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -159,7 +162,7 @@ public final class LiveTls {
             nativeEngines = null;
             LOG.warn(
                     "TLS for {}: cannot use the engine of ssl.sslProvider, using the JDK engine instead: {}",
-                    whom,
+                    peerKind,
                     cannot.getMessage());
         }
         context = next;
@@ -190,7 +193,7 @@ public final class LiveTls {
         return context == null ? "this server cannot load its TLS settings: " + unusable : null;
     }
 
-    /** Encrypts as a server, a connection from there. */
+    /** Returns the TLS handler for an incoming connection from this address. */
     public ChannelHandler serverHandler(InetSocketAddress client) {
         String refusal = refusal();
         if (refusal != null) {
@@ -206,9 +209,9 @@ public final class LiveTls {
         return timed(handler);
     }
 
-    /** Encrypts as a client of that host. Requires that {@link #refusal} is null. */
+    /** Returns the TLS handler for an outgoing connection to this host. Requires that {@link #refusal} is null. */
     public SslHandler clientHandler(String host, int port) {
-        return timed(new SslHandler(context.clientEngine(host, port), calculator));
+        return timed(new SslHandler(context.clientEngine(host, port), handshakeThreads));
     }
 
     private static SslHandler timed(SslHandler handler) {
@@ -216,7 +219,7 @@ public final class LiveTls {
         return handler;
     }
 
-    /** For blocking sockets, with the certificates that are current now. Null while the stores cannot be loaded. */
+    /** Returns a context for blocking sockets, with the current certificates. Null while the stores cannot be loaded. */
     public SSLContext sslContext() {
         return context == null ? null : context.sslContext();
     }
@@ -226,7 +229,10 @@ public final class LiveTls {
         return context != null && context.trustsClient(chain, address);
     }
 
-    /** Days until the first certificate of ours expires, below 0 if one has or none can be loaded; null if a class supplies them. */
+    /**
+     * Returns the days until the first of this server's certificates expires. Negative if one has expired or none can be loaded. Null
+     * if a supplier class provides the context.
+     */
     public Long daysLeft() {
         if (context == null) {
             return settings.supplierClass() == null ? Long.valueOf(-1) : null;
@@ -242,22 +248,22 @@ public final class LiveTls {
         return Duration.between(Instant.now(), certificate.getNotAfter().toInstant());
     }
 
-    /** Takes up files that have changed and are at rest, if they can be used. If not, what is in force stays. */
+    /** Loads changed files once they are unchanged between two calls. If they are unusable, the current context stays in use. */
     void refresh() {
         List<FileState> now = FileState.of(settings.files());
-        if (now.equals(inForce) || (settings.keyStore() == null && settings.supplierClass() == null)) {
+        if (now.equals(loaded) || (settings.keyStore() == null && settings.supplierClass() == null)) {
             changed = null;
-            complaint = null;
+            lastProblem = null;
         } else if (!now.equals(changed)) {
-            changed = now; // Somebody may be in the middle of writing them.
-            pause = 0;
-        } else if (pause-- == 0) {
-            pause = LOOKS_BETWEEN_TRIES;
-            takeUp(now);
+            changed = now; // A write to the files may still be in progress.
+            checksUntilRetry = 0;
+        } else if (checksUntilRetry-- == 0) {
+            checksUntilRetry = CHECKS_BETWEEN_RETRIES;
+            reload(now);
         }
     }
 
-    private void takeUp(List<FileState> now) {
+    private void reload(List<FileState> now) {
         String problem;
         try {
             TlsContext next = load();
@@ -266,29 +272,29 @@ public final class LiveTls {
                     : null;
             if (problem == null) {
                 use(next);
-                inForce = now;
-                LOG.info("TLS for {}: reloaded the stores for new connections: {}", whom, description());
+                loaded = now;
+                LOG.info("TLS for {}: reloaded the stores for new connections: {}", peerKind, description());
                 warnOfExpiry();
             }
         } catch (TlsProblem e) {
             problem = e.getMessage();
         }
-        complain(problem);
+        logProblem(problem);
     }
 
-    /** Logs a problem once; null for none. */
-    private void complain(String problem) {
-        boolean isNew = problem != null && !problem.equals(complaint);
+    /** Logs a problem unless it was the last one logged. Null means that there is no problem. */
+    private void logProblem(String problem) {
+        boolean isNew = problem != null && !problem.equals(lastProblem);
         if (isNew && context == null) {
             unusable = problem;
             LOG.error(
                     "TLS for {}: all TLS connections are refused: {}. Corrected files are loaded without a restart",
-                    whom,
+                    peerKind,
                     problem);
         } else if (isNew) {
-            LOG.error("TLS for {}: cannot load the changed stores, keeping the previous ones: {}", whom, problem);
+            LOG.error("TLS for {}: cannot load the changed stores, keeping the previous ones: {}", peerKind, problem);
         }
-        complaint = problem;
+        lastProblem = problem;
     }
 
     private static boolean areValid(TlsContext context) {
@@ -312,19 +318,19 @@ public final class LiveTls {
             if (left.isNegative()) {
                 LOG.error(
                         "TLS for {}: the certificate in {} expired on {}, so peers reject it. Replace the file; it is reloaded without a restart",
-                        whom,
+                        peerKind,
                         store,
                         day(certificate));
             } else if (certificate.getNotBefore().toInstant().isAfter(Instant.now())) {
                 LOG.error(
                         "TLS for {}: the certificate in {} is not valid before {}. Correct the clock of this machine, or replace the certificate",
-                        whom,
+                        peerKind,
                         store,
                         certificate.getNotBefore().toInstant());
-            } else if (left.compareTo(WARNING) < 0) {
+            } else if (left.compareTo(EXPIRY_WARNING) < 0) {
                 LOG.warn(
                         "TLS for {}: the certificate in {} expires on {}, in {} days. Replace the file; it is reloaded without a restart",
-                        whom,
+                        peerKind,
                         store,
                         day(certificate),
                         left.toDays());

@@ -16,22 +16,22 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * Server-side TLS with BoringSSL, enabled by {@code ssl.sslProvider=OPENSSL}. Java still verifies the certificates, so
- * the keys for trust, host names and revocation keep their meaning. Any thread. The garbage collector frees the native
- * memory after the last connection has closed.
+ * Server-side TLS with BoringSSL, enabled by {@code ssl.sslProvider=OPENSSL}. Java still verifies the certificates, so the keys for
+ * trust, host names and revocation keep their meaning. Thread-safe. The garbage collector frees the native memory after the last
+ * connection has closed.
  */
 public final class NativeEngines {
 
     private static final String TLS_13 = "TLSv1.3";
     private static final String TLS_12 = "TLSv1.2";
 
-    /** BoringSSL speaks all of them or none. */
+    /** The TLS 1.3 cipher suites. BoringSSL enables either all of them or none. */
     private static final List<String> SUITES_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     private final TlsContext java;
 
-    /** What {@link #context} was built from. Guarded by this, like the next field. */
+    /** The key and trust managers from which {@link #context} was built. Guarded by this, like the next field. */
     private TlsContext.Managers managers;
 
     private SslContext context;
@@ -40,7 +40,10 @@ public final class NativeEngines {
         this.java = java;
     }
 
-    /** Throws, with a clause, if the library is not there or cannot do what the keys say. */
+    /**
+     * Returns native engines with the same settings as the JDK context. Throws if the library is missing or does not support the
+     * settings; the message is a clause for a log line.
+     */
     public static NativeEngines like(TlsContext java) throws SSLException {
         if (java.managers() == null) {
             throw new SSLException("ssl.context.supplier.class supplies a JDK context");
@@ -94,7 +97,7 @@ public final class NativeEngines {
                 .build();
     }
 
-    /** Those that have a suite: for one without, the library would take its own. */
+    /** Returns the enabled protocols that have a cipher suite. For a protocol without one, the library would use its own defaults. */
     private static List<String> protocols(List<String> enabled, List<String> suites) throws SSLException {
         List<String> protocols = new ArrayList<>();
         if (enabled.contains(TLS_13) && suites.stream().anyMatch(SUITES_13::contains)) {
@@ -113,7 +116,7 @@ public final class NativeEngines {
         return protocols;
     }
 
-    /** For a connection from there. The handler that it is given to releases it. */
+    /** Returns an engine for an incoming connection from this address. The handler that receives the engine releases it. */
     public SSLEngine serverEngine(InetSocketAddress client) {
         try {
             return current()

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Answers plaintext on a TLS-only port with a TLS alert. A server without a quorum also closes connections, so without the alert a
+ * Responds to plaintext on a TLS-only port with a TLS alert. A server without a quorum also closes connections, so without the alert a
  * client could not tell the two apart. The handlers after this one still refuse the connection.
  *
  * <p>Owned by the event loop of its connection.

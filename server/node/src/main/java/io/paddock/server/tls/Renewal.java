@@ -18,7 +18,7 @@ public final class Renewal implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
 
-    private static final long LOOK_MS = 1_000;
+    private static final long CHECK_MS = 1_000;
     private static final long EXPIRY_MS = TimeUnit.HOURS.toMillis(12);
 
     private final ScheduledExecutorService thread =
@@ -28,18 +28,18 @@ public final class Renewal implements AutoCloseable {
 
     public static Renewal of(List<LiveTls> all) {
         Renewal renewal = new Renewal();
-        renewal.repeat(() -> all.forEach(LiveTls::refresh), LOOK_MS, LOOK_MS);
+        renewal.repeat(() -> all.forEach(LiveTls::refresh), CHECK_MS, CHECK_MS);
         renewal.repeat(() -> all.forEach(LiveTls::warnOfExpiry), 0, EXPIRY_MS);
         return renewal;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // What goes wrong is told here.
-    private void repeat(Runnable look, long delayMs, long periodMs) {
+    @SuppressWarnings("FutureReturnValueIgnored") // The task logs its own failures.
+    private void repeat(Runnable check, long delayMs, long periodMs) {
         thread.scheduleWithFixedDelay(
                 () -> {
                     try {
-                        look.run();
-                    } catch (RuntimeException broken) { // Else it would be the last look.
+                        check.run();
+                    } catch (RuntimeException broken) { // An exception would cancel all later checks.
                         LOG.error("Checking the TLS stores for changes failed. Please report this bug.", broken);
                     }
                 },

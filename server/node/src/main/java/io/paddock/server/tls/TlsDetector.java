@@ -19,7 +19,7 @@ public final class TlsDetector extends ChannelInboundHandlerAdapter {
 
     private final Supplier<? extends ChannelHandler> tls;
 
-    /** @param tls makes what decrypts, for a connection that needs it */
+    /** @param tls creates the TLS handler for a connection that needs it */
     public TlsDetector(Supplier<? extends ChannelHandler> tls) {
         this.tls = tls;
     }

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
- * Closes a connection whose TLS handshake failed, and keeps the failure from the protocol's handlers. It follows the
- * TLS handler in the pipeline.
+ * Closes a connection whose TLS handshake failed, and hides the failure from the protocol's handlers. It follows the TLS handler in
+ * the pipeline.
  *
  * <p>Owned by the event loop of its connection.
  */
@@ -19,16 +19,16 @@ public final class TlsGuard extends ChannelInboundHandlerAdapter {
 
     private final String peer;
     private final Consumer<String> onFailure;
-    private boolean told;
+    private boolean reported;
 
-    /** Who comes next hears why, as an {@link IOException}, and ends the connection. */
+    /** Creates a guard that passes a failure to the next handler as an {@link IOException}. That handler must close the connection. */
     public TlsGuard(String peer) {
         this(peer, null);
     }
 
     /**
-     * @param peer what the other side is, in messages: {@code client}
-     * @param onFailure told once why there is no TLS, as a clause; not of those who only came and went
+     * @param peer the term for the other side in messages, such as {@code client}
+     * @param onFailure called once with the reason for a TLS failure, as a clause; not called if the peer simply disconnected
      */
     public TlsGuard(String peer, Consumer<String> onFailure) {
         this.peer = peer;
@@ -60,8 +60,8 @@ public final class TlsGuard extends ChannelInboundHandlerAdapter {
             ctx.fireExceptionCaught(new IOException(TlsFailure.explanation(cause, peer), cause));
             return;
         }
-        if (!told && !TlsFailure.isDeparture(cause)) {
-            told = true;
+        if (!reported && !TlsFailure.isDeparture(cause)) {
+            reported = true;
             onFailure.accept(TlsFailure.explanation(cause, peer));
         }
         ctx.close();
