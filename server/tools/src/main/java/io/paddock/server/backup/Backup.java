@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 record Backup(Path folder, Manifest manifest) {
 
-    /** Where its snapshot and its logs are. */
+    /** The name of the subfolder that holds the snapshot and the logs. */
     static final String FILES = "version-2";
 
     private static final Pattern LOG = Pattern.compile("log\\.[0-9a-f]{1,16}");
@@ -31,7 +31,7 @@ record Backup(Path folder, Manifest manifest) {
         return folder.resolve(FILES);
     }
 
-    /** With which it begins. */
+    /** Returns the snapshot that the backup starts from. */
     SnapshotFile snapshot() throws BackupProblem, IOException {
         String first = manifest.files().get(0).path();
         return SnapshotFile.list(new FileDisk(), files()).stream()
@@ -48,7 +48,7 @@ record Backup(Path folder, Manifest manifest) {
         return bytes;
     }
 
-    /** Throws unless each file of the manifest is there and as it was written, and no other stands between them. */
+    /** Throws unless every file in the manifest exists with the right checksum, and no unlisted log file starts within the backup's zxids. */
     void check() throws BackupProblem, IOException {
         for (Manifest.Entry file : manifest.files()) {
             Path path = folder.resolve(file.path());
@@ -60,7 +60,7 @@ record Backup(Path folder, Manifest manifest) {
                         + " has the wrong checksum. Use another copy of it, or an earlier backup.");
             }
         }
-        for (String name : strangers()) {
+        for (String name : unlistedFiles()) {
             if (LOG.matcher(name).matches() && zxidOf(name) <= manifest.last().zxid()) {
                 throw new BackupProblem("The backup " + folder + " holds " + FILES + "/" + name
                         + ", which does not belong to it. Move that file away.");
@@ -69,8 +69,8 @@ record Backup(Path folder, Manifest manifest) {
     }
 
     /**
-     * Whether a server's log has another transaction where this backup ends: then it is a backup of another database. False also
-     * if that cannot be told, as the server has removed that part of its log, or lost it.
+     * Returns true if the server's log has a different transaction at this backup's last zxid, which means that the backup belongs to
+     * another database. Returns false if the comparison is impossible because the server has purged or lost that part of its log.
      */
     boolean contradicts(Path logs) throws IOException {
         boolean contradiction = false;
@@ -85,14 +85,14 @@ record Backup(Path folder, Manifest manifest) {
                 }
                 contradiction = true;
             }
-        } catch (DamagedData notThere) {
+        } catch (DamagedData unavailable) {
             return false;
         }
         return contradiction;
     }
 
-    /** What lies beside its files. The next log may be there, from an attempt that was broken off. */
-    List<String> strangers() throws IOException {
+    /** Returns the names of files that the manifest does not list. An interrupted run may have left the next log file among them. */
+    List<String> unlistedFiles() throws IOException {
         Set<String> known = manifest.files().stream().map(Manifest.Entry::path).collect(Collectors.toSet());
         try (Stream<Path> found = Files.list(files())) {
             return found.map(file -> file.getFileName().toString())
@@ -102,9 +102,9 @@ record Backup(Path folder, Manifest manifest) {
         }
     }
 
-    /** Whether a server has written to it: then it is that server's, and is not gone on with. */
+    /** Returns true if a server has used the folder as its data directory. Such a backup is never extended. */
     boolean wasUsed() throws IOException {
-        return strangers().stream()
+        return unlistedFiles().stream()
                 .anyMatch(name -> !name.startsWith("unfinished-")
                         && !(LOG.matcher(name).matches()
                                 && zxidOf(name) > manifest.last().zxid()));
@@ -119,7 +119,7 @@ record Backup(Path folder, Manifest manifest) {
                 + " is missing. Use another copy of it, or an earlier backup.");
     }
 
-    /** Replaces the manifest and the period, durably. A crash between the two leaves a shorter period, never a wrong one. */
+    /** Durably replaces the manifest and then the period. A crash in between leaves a period that is too short, but still correct. */
     void write(Period period) throws IOException {
         replace(Manifest.NAME, manifest.text());
         replace(Period.NAME, period.text(manifest));

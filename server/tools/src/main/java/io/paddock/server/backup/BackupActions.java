@@ -26,14 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Does the work of a {@link BackupCall}, and prints the result. Used by the main thread. */
+/** Executes a {@link BackupCall} and prints the result. Used by the main thread. */
 public final class BackupActions {
 
     /**
-     * Where a new backup ends.
+     * The end point of a new backup.
      *
      * @param zxid the last transaction that the server has applied; {@link Long#MAX_VALUE} for the whole log
-     * @param atMs when that was the last committed transaction; 0 if unknown
+     * @param atMs a time at which {@code zxid} was the last committed transaction; 0 if unknown
      */
     public record Committed(long zxid, long atMs) {}
 
@@ -53,7 +53,7 @@ public final class BackupActions {
         this.err = err;
     }
 
-    /** Returns whether the call has succeeded. Only a take and a restore need the directories, and only a take needs the end. */
+    /** Returns true on success. Only {@code take} and {@code restore} use {@code directories}, and only {@code take} uses {@code end}. */
     public boolean run(BackupCall call, DataDirs directories, Committed end) {
         try {
             if (call instanceof BackupCall.Take take) {
@@ -84,7 +84,7 @@ public final class BackupActions {
         return false;
     }
 
-    /** Describes a failure that is not a {@link ChangeFailure}. */
+    /** Describes the state of the files after a failure other than a {@link ChangeFailure}. */
     private static String stateAfterFailure(BackupCall call) {
         if (call instanceof BackupCall.Take) {
             return " The earlier backups are intact.";
@@ -99,9 +99,9 @@ public final class BackupActions {
         try (Closeable lock = folder.lock(locking, err)) {
             assert lock != null;
             long startMs = System.currentTimeMillis();
-            CopyThrottle pace = new CopyThrottle((long) call.megabytesPerSecond << 20);
+            CopyThrottle throttle = new CopyThrottle((long) call.megabytesPerSecond << 20);
             BackupWriter.BackupResult taken =
-                    new BackupWriter(folder, directories, end.zxid(), end.atMs(), pace, fileTimes).run(call.whole);
+                    new BackupWriter(folder, directories, end.zxid(), end.atMs(), throttle, fileTimes).run(call.whole);
             if (!call.json) {
                 out.println(BackupWriter.summary(taken));
             }
@@ -249,7 +249,7 @@ public final class BackupActions {
         return call.epoch;
     }
 
-    /** After a restore by root, the server's user could not read a private file otherwise. */
+    /** Changes the file's owner. Otherwise the server's user could not read the owner-only files of a restore that root has run. */
     private void giveToDirectoryOwner(Path path) {
         try {
             PrivateFiles.giveTo(path, Files.getOwner(path.toAbsolutePath().getParent()));
@@ -265,7 +265,7 @@ public final class BackupActions {
         Backup backup = new BackupFolder(call.folder).holding(moment);
         backup.check();
         RebuiltTree rebuilt = rebuild(backup, moment);
-        // Access lists hold hashes of passwords.
+        // The file is created owner-only, because ACLs contain password hashes.
         Path file = call.file;
         if (Files.exists(file)) {
             throw new BackupProblem(file + " exists already.");

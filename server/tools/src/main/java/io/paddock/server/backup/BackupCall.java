@@ -23,7 +23,7 @@ public abstract sealed class BackupCall {
         @Option(names = "--keep", paramLabel = "COUNT", description = "Delete all but this many of the newest backups.")
         int keep;
 
-        /** The default is slow enough for the log of a server on the same disk. */
+        /** The default is low enough not to slow down the transaction log of a server on the same disk. */
         @Option(names = "--rate", paramLabel = "MB", description = "MB per second; default: 32, and 0 for no limit.")
         int megabytesPerSecond = 32;
 

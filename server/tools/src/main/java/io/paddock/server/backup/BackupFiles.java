@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a backup's files are, for programs that read them as they read a data directory.
+ * The location of a backup's files, for tools that read them like a data directory.
  *
- * @param directory has the snapshot and the logs
- * @param snapshotZxid the backup has the transactions after this one
- * @param lastZxid its last transaction; all are committed
+ * @param directory contains the snapshot and the logs
+ * @param snapshotZxid the zxid of the snapshot; the logs contain the later transactions
+ * @param lastZxid the backup's last transaction; all its transactions are committed
  */
 public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
 
@@ -26,7 +26,7 @@ public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
         List<BackupFiles> found = new ArrayList<>();
         for (int i = backups.size() - 1; i >= 0; i--) {
             Backup backup = backups.get(i);
-            if (!found.isEmpty() && isOfAnotherHistory(backup, backups.get(i + 1))) {
+            if (!found.isEmpty() && belongsToAnotherHistory(backup, backups.get(i + 1))) {
                 break;
             }
             for (Manifest.Entry file : backup.manifest().files()) {
@@ -40,8 +40,8 @@ public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
         return found;
     }
 
-    /** The times alone do not prove it: the newer snapshot may hold a znode from a clock that was ahead. */
-    private static boolean isOfAnotherHistory(Backup older, Backup newer) throws IOException {
+    /** Timestamps alone are no proof: the newer snapshot may contain a znode that was written while the clock was ahead. */
+    private static boolean belongsToAnotherHistory(Backup older, Backup newer) throws IOException {
         Manifest.Point last = older.manifest().last();
         Manifest.Point start = newer.manifest().first();
         if (last.zxid() <= start.zxid() || last.timeMs() >= start.timeMs()) {
@@ -52,7 +52,7 @@ public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
         return !comparable || older.contradicts(newer.files());
     }
 
-    /** Returns the backup that has this transaction, after comparing its checksums. Returns null for a folder that holds no backup. */
+    /** Returns the backup that contains this transaction, after verifying its checksums. Returns null if the folder has no backups. */
     public static BackupFiles holding(Path folder, long zxid) throws IOException {
         List<Backup> backups = backupsIn(folder);
         if (backups.isEmpty()) {

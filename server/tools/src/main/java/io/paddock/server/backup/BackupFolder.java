@@ -33,7 +33,7 @@ record BackupFolder(Path folder) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    /** All that are complete, the oldest first. A folder that is a backup itself has that one. */
+    /** Returns all complete backups, oldest first. If the folder is itself a backup, returns only that backup. */
     List<Backup> backups() throws BackupProblem, IOException {
         Manifest own = Manifest.readFrom(folder);
         if (own != null) {
@@ -52,7 +52,7 @@ record BackupFolder(Path folder) {
         return List.copyOf(backups);
     }
 
-    /** The backup that holds the state of this moment. */
+    /** Returns the backup that can restore the state at this moment. */
     Backup holding(Moment moment) throws BackupProblem, IOException {
         List<Backup> backups = backups();
         if (backups.isEmpty()) {
@@ -75,7 +75,7 @@ record BackupFolder(Path folder) {
         boolean tryLock(FileChannel file) throws IOException;
     }
 
-    /** Keeps a second process from writing here, until it is closed. Makes the folder, and removes what was never finished. */
+    /** Locks out other writers until the result is closed. Also creates the folder and deletes unfinished backups. */
     Closeable lock(Locking locking, PrintStream warnings) throws BackupProblem, IOException {
         PrivateFiles.createDirectories(folder);
         Path file = folder.resolve(LOCK);
@@ -85,8 +85,8 @@ record BackupFolder(Path folder) {
         try {
             busy = !locking.tryLock(channel);
         } catch (IOException e) {
-            // Only the localized message tells ENOLCK from other errors. A broken disk also fails the writes that
-            // follow.
+            // Only the localized message distinguishes ENOLCK from other errors. Continuing is safe, because a broken
+            // disk also fails the writes that follow.
             warnings.println("Warning: cannot lock " + file + ": " + e.getMessage()
                     + ". Continuing without a lock; do not run two backups to this folder at the same time.");
         }
@@ -102,7 +102,7 @@ record BackupFolder(Path folder) {
         return channel;
     }
 
-    /** Where a new backup is written until it is {@linkplain #finish finished}. */
+    /** Creates the directory that holds a new backup until it is {@linkplain #finish finished}. */
     Path begin(Instant now) throws IOException {
         String name = NAME.format(now);
         Path unfinished = folder.resolve(UNFINISHED + name);
@@ -111,7 +111,10 @@ record BackupFolder(Path folder) {
         return unfinished;
     }
 
-    /** Gives a new backup a name that sorts after all others, also within one second or after the clock was set back. */
+    /**
+     * Gives a new backup its final name. The name sorts after all others, even for two backups in one second or after the clock was set
+     * back.
+     */
     Path finish(Path unfinished) throws IOException {
         String name = unfinished.getFileName().toString().substring(UNFINISHED.length());
         for (Path entry : entries()) {

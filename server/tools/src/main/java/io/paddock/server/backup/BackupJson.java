@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/** The results of the commands as JSON, one line for each backup. */
+/** Formats the results of the backup commands as JSON, one line per backup. */
 final class BackupJson {
 
     private BackupJson() {}
@@ -52,7 +52,7 @@ final class BackupJson {
         });
     }
 
-    /** @param zxid of the restored state, before its sessions were ended */
+    /** @param zxid the zxid of the restored state, before its sessions were closed */
     static String restored(
             Backup backup, RebuiltTree rebuilt, long zxid, int ephemerals, long epoch, List<Path> former) {
         return Json.line(json -> {
@@ -90,7 +90,7 @@ final class BackupJson {
     }
 
     private static void begin(Backup backup, JsonGenerator json) throws IOException {
-        json.setHighestNonEscapedChar('~'); // The output is then the same in every locale.
+        json.setHighestNonEscapedChar('~'); // ASCII output is the same in every locale.
         json.writeStartObject();
         json.writeStringField("folder", backup.folder().toString());
         json.writeStringField("first_zxid", Zxid.toHex(backup.manifest().first().zxid()));

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Selects the backup that holds the state of a moment, or says why none does. The backups of one folder need not form one
- * history: a restore starts a new history, and the server may have purged the transactions between two backups.
+ * Selects the backup that can restore a given moment, or explains why none can. The backups in one folder need not form one history: a
+ * restore starts a new history, and the server may have purged the transactions between two backups.
  */
 final class BackupSelection {
 
@@ -58,8 +58,9 @@ final class BackupSelection {
     }
 
     /**
-     * A server that starts again with an empty data directory uses the same zxids for other transactions. The times of two
-     * histories can overlap in backups of earlier releases, and in backups that were copied into one folder.
+     * Returns the newest usable backup, or throws if the backups have different states for the moment. Zxids can repeat, because a server
+     * that restarts with an empty data directory reuses them. Times can overlap between two histories in backups of earlier releases, and
+     * in backups that were copied into one folder.
      */
     private static Backup unambiguous(List<Backup> holding, Moment moment) throws BackupProblem, IOException {
         Backup newest = holding.get(holding.size() - 1);
@@ -70,7 +71,7 @@ final class BackupSelection {
                 digests.add(RebuiltTree.of(backup, moment).tree().digest());
                 usable.add(backup);
             } catch (BackupProblem | IOException | StorageProblem unusable) {
-                // Another backup may have this state. If none has, the caller gets the error of the newest.
+                // Another backup may have this state. If all are unusable, the caller gets the newest backup's error.
             }
         }
         if (digests.stream().distinct().count() > 1) {

@@ -27,19 +27,19 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Copies a server's history into a backup. Meanwhile the server may run, roll its log, purge old files, or truncate its
- * log at the leader's request. Used once.
+ * Copies a server's history into a backup. Meanwhile the server may run, roll its log, purge old files, or truncate its log at the leader's
+ * request. Each instance is used once.
  *
- * <p>A log does not show that the server ran on other files for a while, as it does between a restore and its undo. So
- * a run covers only the time since the server's snapshots have been in place, and no time that the folder has for
- * another history.
+ * <p>A log does not show that the server temporarily ran on other files, as it does between a restore and its undo. A run therefore covers
+ * only the time since the server's snapshots have been in place. It also excludes any time that a backup of another history in the folder
+ * covers.
  */
 final class BackupWriter {
 
-    /** Behind a snapshot smaller than this the log may grow before it is worth another one. */
+    /** A backup's logs may always grow to this size before a new backup is started, however small its snapshot is. */
     private static final long LOG_BYTES_MIN = 64L << 20;
 
-    /** A server that removes files while they are read is asked again, this often. */
+    /** The maximum number of attempts if the server purges files while they are being read. */
     private static final int ATTEMPTS = 5;
 
     private static final int COPY_BYTES = 256 << 10;
@@ -52,43 +52,44 @@ final class BackupWriter {
     private final DataDirs source;
     private final long committedZxid;
     private final long committedAtMs;
-    private final CopyThrottle pace;
+    private final CopyThrottle throttle;
     private final FileTimes fileTimes;
 
-    /** A new backup covers no earlier time. */
+    /** The earliest time that a new backup may cover. */
     private long earliestMs;
 
     /**
-     * @param committedZxid nothing beyond it is copied
-     * @param committedAtMs when that was the last committed transaction; 0 if unknown
+     * @param committedZxid the last zxid to copy
+     * @param committedAtMs a time at which {@code committedZxid} was the last committed transaction; 0 if unknown
      */
     BackupWriter(
             BackupFolder folder,
             DataDirs source,
             long committedZxid,
             long committedAtMs,
-            CopyThrottle pace,
+            CopyThrottle throttle,
             FileTimes fileTimes) {
         this.folder = folder;
         this.source = source;
         this.committedZxid = committedZxid;
         this.committedAtMs = committedAtMs;
-        this.pace = pace;
+        this.throttle = throttle;
         this.fileTimes = fileTimes;
     }
 
-    /** @param whole begin a new backup even if the newest one could be gone on with */
-    BackupResult run(boolean whole) throws BackupProblem, IOException {
+    /** @param full start a new backup even if the newest one could be extended */
+    BackupResult run(boolean full) throws BackupProblem, IOException {
         List<Backup> backups = folder.backups();
         if (!backups.isEmpty()) {
-            // Also before a new backup begins: otherwise no backup would hold the transactions up to its snapshot.
+            // Extend the newest backup even with --full. Otherwise no backup would hold the transactions up to the new
+            // backup's snapshot.
             try {
-                BackupResult more = goOnWith(backups.get(backups.size() - 1));
-                if (more != null && !whole) {
-                    return more;
+                BackupResult extension = extend(backups.get(backups.size() - 1));
+                if (extension != null && !full) {
+                    return extension;
                 }
             } catch (BackupProblem | IOException e) {
-                if (!whole) { // --full is the way to get past a damaged backup.
+                if (!full) { // --full is the way to get past a corrupt backup.
                     throw e;
                 }
             }
@@ -109,14 +110,15 @@ final class BackupWriter {
         }
     }
 
-    /** Adds what is new. Null if a new backup is due: this one has become too long, or the server's history has left it. */
-    private BackupResult goOnWith(Backup backup) throws BackupProblem, IOException {
+    /** Appends the new transactions. Returns null if a new backup is needed: this one is too long, or the server's history has diverged. */
+    private BackupResult extend(Backup backup) throws BackupProblem, IOException {
         Manifest manifest = backup.manifest();
         Period period = Period.of(backup);
         startAfter(period);
         long snapshotBytes = Files.size(backup.snapshot().path());
         boolean tooLong = backup.bytes() - snapshotBytes > Math.max(LOG_BYTES_MIN, 2 * snapshotBytes);
-        // Without a transaction to be known again by, only an unbroken row of numbers tells that nothing is missing.
+        // The backup has no last transaction to find in the server's log. Then only consecutive zxids within one epoch
+        // prove that nothing is missing.
         boolean unsure =
                 manifest.lastChecksum() == 0 && Zxid.epoch(manifest.last().zxid()) != Zxid.epoch(committedZxid);
         if (unsure || backup.wasUsed()) {
@@ -132,7 +134,7 @@ final class BackupWriter {
                 added = addLog(logs, backup.files(), manifest.last(), manifest.lastChecksum());
             }
         } catch (DamagedData | NoSuchFileException gone) {
-            return null; // The server has removed what comes next. If it has lost it, a new backup will say so.
+            return null; // The server has purged the next transactions. If they are lost, a new backup reports it.
         }
         if (added == null) {
             return null;
@@ -161,7 +163,10 @@ final class BackupWriter {
         }
     }
 
-    /** Returns since when the server has had these files. Later snapshots prove nothing: the server writes them itself. */
+    /**
+     * Returns the time since which the server has had these files. Only the oldest snapshot counts, because the server wrote the later
+     * ones.
+     */
     private long oldestSnapshotMs() throws IOException {
         long oldestMs = System.currentTimeMillis();
         for (SnapshotFile snapshot : SnapshotFile.list(disk, source.snapshots())) {
@@ -174,7 +179,10 @@ final class BackupWriter {
         return oldestMs;
     }
 
-    /** Returns when a restore or its undo last changed a folder of former files. A restore over HTTP moves no snapshot. */
+    /**
+     * Returns the last time that a restore or its undo changed a before-restore folder. Needed because a restore over HTTP moves no
+     * snapshot.
+     */
     private long lastRestoreMs() throws IOException {
         long lastMs = 0;
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(source.snapshots(), "before-restore-*")) {
@@ -185,13 +193,16 @@ final class BackupWriter {
         return lastMs;
     }
 
-    /** Whether the server has the very snapshot of a backup without a log. Two restores can give two states the same zxid. */
+    /**
+     * Returns true if the server still has the exact snapshot of a backup without logs. Two restores can give different states the same
+     * zxid.
+     */
     private boolean serverStillHas(Backup backup) throws BackupProblem, IOException {
         Path original = source.snapshots().resolve(backup.snapshot().name());
-        return Sha256.of(original, pace).equals(backup.manifest().files().get(0).sha256());
+        return Sha256.of(original, throttle).equals(backup.manifest().files().get(0).sha256());
     }
 
-    /** Returns the end of the period. A server may apply a transaction before its own log has it; then the copy is not current. */
+    /** Returns the end of the period. The server may apply a transaction before logging it, in which case the copy is not up to date. */
     private long untilMs(Added added) {
         boolean noTransaction = committedZxid == Long.MAX_VALUE || Zxid.counter(committedZxid) == 0;
         boolean current = !added.superseded && (noTransaction || added.last.zxid() == committedZxid);
@@ -237,7 +248,7 @@ final class BackupWriter {
         }
     }
 
-    /** Null, and one problem more, if a backup cannot begin with it. */
+    /** Reads the snapshot's facts. If a backup cannot start from this snapshot, adds the reason to {@code problems} and returns null. */
     private SnapshotReader.Facts factsOf(SnapshotFile copy, List<String> problems) {
         try {
             SnapshotReader.Facts facts = SnapshotReader.facts(disk, copy);
@@ -272,7 +283,7 @@ final class BackupWriter {
         return new BackupResult(new Backup(folder.finish(unfinished), manifest), true, added.count);
     }
 
-    /** Copies the bytes as they are, packed or not. */
+    /** Copies the file byte for byte, whether or not it is compressed. */
     private SnapshotFile copy(SnapshotFile snapshot, Path files) throws IOException {
         Path target = files.resolve(snapshot.name());
         byte[] buffer = new byte[COPY_BYTES];
@@ -280,7 +291,7 @@ final class BackupWriter {
                 OutputStream out = new DiskOutputStream(disk.create(target), () -> {})) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 out.write(buffer, 0, count);
-                pace.moved(count);
+                throttle.moved(count);
             }
         }
         disk.forceDirectory(files);
@@ -289,16 +300,17 @@ final class BackupWriter {
 
     /**
      * @param file null if there was nothing to add
-     * @param superseded whether the server continued from a snapshot that this log does not lead to: after a restore,
-     *     or after it received the leader's snapshot
+     * @param superseded true if the server has a later snapshot that this log does not reach, as after a restore or after it received
+     *     the leader's snapshot
      */
     private record Added(Path file, long count, Point last, long lastChecksum, boolean superseded) {}
 
     /**
-     * Writes what follows a transaction into a file of its own.
+     * Copies the transactions after {@code last} into a new log file.
      *
-     * @param lastChecksum by which the transaction itself must be found in the server's log; 0 if only its successor will do
-     * @return null if the log does not go on from there
+     * @param lastChecksum the checksum that {@code last} must have in the server's log; 0 if the log only needs to contain its
+     *     successor
+     * @return null if the server's log does not continue from {@code last}
      */
     private Added addLog(OpenLogs logs, Path files, Point last, long lastChecksum) throws IOException {
         boolean known = lastChecksum == 0;
@@ -328,7 +340,7 @@ final class BackupWriter {
                     copy = new LogCopy(disk, file, null);
                 }
                 copy.append(payload);
-                pace.moved(payload.length);
+                throttle.moved(payload.length);
                 newest = new Point(reader.zxid(), timeOf(payload));
                 newestChecksum = LogCopy.checksum(payload);
                 count++;
@@ -344,7 +356,7 @@ final class BackupWriter {
         return known ? new Added(file, count, newest, newestChecksum, snapshots.higher(newest.zxid()) != null) : null;
     }
 
-    /** A gap in the log is no error if a snapshot follows it: the log of that history ends there. */
+    /** Reads the next transaction. A gap that is followed by a snapshot is not an error; it marks the end of this history's log. */
     private static boolean next(TxnLogReader reader, NavigableSet<Long> snapshots) throws IOException {
         try {
             return reader.next();
@@ -366,16 +378,16 @@ final class BackupWriter {
         return zxids;
     }
 
-    /** The fourth field of its header. */
+    /** Returns the transaction's time, which is the fourth field of its header. */
     private static long timeOf(byte[] payload) {
         return ByteBuffer.wrap(payload).getLong(8 + 4 + 8);
     }
 
     private Manifest.Entry entry(Path file) throws IOException {
-        return new Manifest.Entry(Sha256.of(file, pace), Backup.FILES + "/" + file.getFileName());
+        return new Manifest.Entry(Sha256.of(file, throttle), Backup.FILES + "/" + file.getFileName());
     }
 
-    /** For messages. */
+    /** Returns the line that the command prints for a result. */
     static String summary(BackupResult taken) {
         Manifest manifest = taken.backup.manifest();
         return (taken.isNew ? "Began " : taken.transactions == 0 ? "Nothing new for " : "Went on with ")

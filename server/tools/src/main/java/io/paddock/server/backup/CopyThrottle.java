@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Limits the rate of a copy, to leave disk bandwidth for the running server's log. Used by one thread. */
 final class CopyThrottle {
 
-    /** As fast as it goes. */
+    /** Does not limit the rate. */
     static final CopyThrottle NONE = new CopyThrottle(0);
 
     private final long bytesPerSecond;
@@ -17,7 +17,7 @@ final class CopyThrottle {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Returns when these bytes were due. */
+    /** Counts copied bytes, and sleeps as long as is needed to stay within the rate. */
     void moved(long count) {
         if (bytesPerSecond == 0) {
             return;

@@ -14,7 +14,10 @@ interface FileTimes {
     /** Returns a time in ms since which the file has not been written, moved or replaced. */
     long inPlaceSinceMs(Path file) throws IOException;
 
-    /** A move, {@code cp -p} and {@code rsync -a} keep the mtime, but they set the ctime. So do chmod and chown. */
+    /**
+     * Uses the later of mtime and ctime. A move, {@code cp -p} and {@code rsync -a} keep the mtime, but update the ctime, as do chmod and
+     * chown.
+     */
     static long ofFileSystem(Path file) throws IOException {
         boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
         FileTime changed = (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime");

@@ -25,7 +25,7 @@ record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {
 
     static final String NAME = "MANIFEST";
 
-    /** @param timeMs when the transaction was made, ms since 1970; 0 for an empty database */
+    /** @param timeMs the transaction's time in ms since 1970; 0 for an empty database */
     record Point(long zxid, long timeMs) {
         @Override
         public String toString() {
@@ -55,13 +55,13 @@ record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {
         return text + END + Sha256.of(text.toString().getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 
-    /** Null if there is none. */
+    /** Returns null if the folder has no manifest. */
     static Manifest readFrom(Path folder) throws BackupProblem, IOException {
         Path file = folder.resolve(NAME);
         if (!Files.isRegularFile(file)) {
             return null;
         }
-        // Whoever edits it on Windows, or sends it through a mail, changes no more than ends of lines.
+        // Accept CRLF: a Windows editor or a mail program may have changed the line endings.
         String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n");
         int end = text.lastIndexOf(END);
         if (!text.startsWith(TITLE + "\n")) {
@@ -101,7 +101,7 @@ record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {
                 Instant.parse(matcher.group(2)).toEpochMilli());
     }
 
-    /** For people. */
+    /** Formats the point's time for messages. */
     static String timeOf(Point point) {
         return point.timeMs == 0
                 ? "the beginning"

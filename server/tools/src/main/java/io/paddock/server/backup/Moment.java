@@ -7,10 +7,10 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
 /**
- * The point to restore to. It includes each transaction that has neither a later zxid nor a later time. Immutable.
+ * The point to restore to. It includes every transaction up to both the zxid and the time. Immutable.
  *
- * @param zxid {@link Long#MAX_VALUE} if only the time counts
- * @param timeMs {@link Long#MAX_VALUE} if only the zxid counts
+ * @param zxid {@link Long#MAX_VALUE} to restore by time only
+ * @param timeMs {@link Long#MAX_VALUE} to restore by zxid only
  */
 record Moment(long zxid, long timeMs) {
 
@@ -24,7 +24,7 @@ record Moment(long zxid, long timeMs) {
         }
     }
 
-    /** @param zone of a time that names none */
+    /** @param zone the time zone to use if the text has none */
     static Moment ofTime(String text, ZoneId zone) throws BackupProblem {
         try {
             return new Moment(Long.MAX_VALUE, TimeText.parse("--time", text, ZonedDateTime.now(zone), true));

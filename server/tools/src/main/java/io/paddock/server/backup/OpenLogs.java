@@ -19,7 +19,7 @@ import java.util.Map;
  */
 final class OpenLogs implements Disk, Closeable {
 
-    /** Well below the usual limit on open files. Further files are opened when they are read; a purge reaches them last. */
+    /** Well below the usual limit on open files. Any further files are opened only when they are read, but they are the last to be purged. */
     private static final int OPEN_MAX = 2_000;
 
     private final Disk disk;
@@ -119,7 +119,7 @@ final class OpenLogs implements Disk, Closeable {
         return new UnsupportedOperationException("a backup does not change the server's log");
     }
 
-    /** Stays open when its reader is closed. */
+    /** A view of an open file that ignores {@code close()}, so the file stays open for the next reader. */
     private record Borrowed(DiskFile file) implements DiskFile {
 
         @Override

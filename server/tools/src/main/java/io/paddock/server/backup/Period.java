@@ -15,17 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The times for which a backup knows the state of the server.
+ * The times to which a backup can restore the server.
  *
- * <p>The period starts when the snapshot was the server's state. The znodes of a snapshot do not tell that time: a deletion or
- * a restore leaves no timestamp in them. The period ends when the server last confirmed that the backup has all its
- * transactions. It has a gap wherever the server may have run on other files.
+ * <p>The period starts when the snapshot was the server's current state. That time cannot be derived from the snapshot's znodes, because a
+ * deletion or a restore leaves no timestamp in them. The period ends when the server last confirmed that the backup has all its
+ * transactions. The period has a gap wherever the server may have run on other files.
  *
- * <p>The file {@code PERIOD} holds one line: the last zxid, the start and end of each range, and the SHA-256 of these numbers and
- * the snapshot's checksum. It is separate from the manifest because earlier releases refuse a manifest with an unknown line. It
- * stays valid when the manifest grows. If the file is missing or corrupt, the times of the first and the last transaction count.
+ * <p>The file {@code PERIOD} holds one line: the last zxid, the start and end of each range, and the SHA-256 of these numbers and the
+ * snapshot's checksum. It is separate from the manifest because earlier releases refuse a manifest with an unknown line. It stays valid
+ * when the manifest grows. If the file is missing or corrupt, the times of the first and the last transaction are used instead.
  *
- * @param ranges in ascending order; at least one, and only the last can be empty
+ * @param ranges in ascending order; there is at least one, and only the last can be empty
  */
 record Period(List<Range> ranges) {
 
@@ -42,13 +42,13 @@ record Period(List<Range> ranges) {
             return fromMs > untilMs;
         }
 
-        /** The start, rounded up to a second if the range contains that: users pass the printed time to {@code --time}. */
+        /** Returns the start, rounded up to a whole second if that is still in the range. Users pass the printed time to {@code --time}. */
         Instant start() {
             Instant rounded = Instant.ofEpochMilli(fromMs + 999).truncatedTo(ChronoUnit.SECONDS);
             return contains(rounded.toEpochMilli()) ? rounded : Instant.ofEpochMilli(fromMs);
         }
 
-        /** The end, rounded down likewise. */
+        /** Returns the end, rounded down to a whole second if that is still in the range. */
         Instant end() {
             Instant rounded = Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS);
             return contains(rounded.toEpochMilli()) ? rounded : Instant.ofEpochMilli(untilMs);
@@ -59,7 +59,6 @@ record Period(List<Range> ranges) {
         this(List.of(new Range(fromMs, untilMs)));
     }
 
-    /** Reads the period of a backup. */
     static Period of(Backup backup) throws IOException {
         Path file = backup.folder().resolve(NAME);
         String text = Files.exists(file)
@@ -87,7 +86,7 @@ record Period(List<Range> ranges) {
         }
     }
 
-    /** The end excludes the last transaction's millisecond, in which the server may have made more. */
+    /** Derives the period from the log. It excludes the last transaction's millisecond, in which the server may have committed more. */
     private static Period ofTransactions(Backup backup) throws IOException {
         Manifest manifest = backup.manifest();
         try (TxnLogReader log = TxnLogReader.following(
@@ -96,7 +95,7 @@ record Period(List<Range> ranges) {
             long fromMs = hasLog ? LoggedTxn.decode(log.payload()).header().timeMs() : Long.MAX_VALUE;
             return new Period(fromMs, manifest.last().timeMs() - 1);
         } catch (DamagedData | NoSuchFileException damaged) {
-            // One damaged backup must not prevent a restore from the others. The verify command reports the damage.
+            // One corrupt backup must not prevent a restore from the others. The verify command reports the corruption.
             return new Period(Long.MAX_VALUE, 0);
         }
     }
@@ -114,7 +113,7 @@ record Period(List<Range> ranges) {
         return ranges.get(ranges.size() - 1);
     }
 
-    /** Returns this period and the given times. The start of the period never moves back. */
+    /** Returns this period extended by the given range. The start of the period never moves earlier. */
     Period plus(long fromMs, long untilMs) {
         List<Range> all = new ArrayList<>(ranges);
         Range last = all.remove(all.size() - 1);

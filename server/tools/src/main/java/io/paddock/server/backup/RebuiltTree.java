@@ -23,10 +23,10 @@ import java.io.IOException;
  */
 record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
 
-    /** The clocks of two leaders may differ by this much without being wrong. */
+    /** The largest difference between the clocks of two leaders that counts as normal skew. */
     private static final long CLOCK_SKEW_MS_MAX = 10_000;
 
-    /** Reads the backup, whose sums were {@linkplain Backup#check compared}. */
+    /** Rebuilds the tree. The caller should have {@linkplain Backup#check verified the checksums}. */
     static RebuiltTree of(Backup backup, Moment moment) throws BackupProblem, IOException {
         Disk disk = new FileDisk();
         Manifest manifest = backup.manifest();
@@ -54,12 +54,13 @@ record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
                 }
             }
         }
-        // A new leader reports the zxid with counter 0, which no transaction has: it names the state before the epoch.
+        // A new leader reports a zxid with counter 0. No transaction has that zxid; it denotes the state before the
+        // epoch.
         if (moment.zxid() != Long.MAX_VALUE && moment.zxid() != tree.lastZxid() && !startsEpoch) {
             throw new BackupProblem("The backup " + backup.folder() + " has no transaction " + moment
                     + ". The last transaction before it is " + Zxid.toHex(tree.lastZxid()) + ".");
         }
-        // A server of Apache's writes its snapshots while it goes on: they show parts of what came meanwhile.
+        // ZooKeeper's snapshots are fuzzy: they may contain parts of transactions that were applied during the write.
         if (tree.lastZxid() < facts.newestZxid()) {
             throw new BackupProblem("The snapshot of " + backup.folder()
                     + " is fuzzy: it contains parts of later transactions. The earliest"
@@ -75,7 +76,10 @@ record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
         return new RebuiltTree(tree, timeMs, fits);
     }
 
-    /** If a clock was set back, the log passes the same time twice. It does not show whether the clock was wrong before the step, or after it. */
+    /**
+     * Throws if the requested time is ambiguous. After a clock was set back, the log contains the same times twice, and it does not show
+     * whether the clock was wrong before or after the step.
+     */
     private static void requireNoEarlierTime(
             TxnLogReader rest, Backup backup, Moment moment, long firstChoice, TxnHeader firstOmitted)
             throws BackupProblem, IOException {

@@ -19,14 +19,14 @@ final class Sha256 {
         return HexFormat.of().formatHex(digest().digest(bytes));
     }
 
-    /** @param read told of the bytes as they are read */
-    static String of(Path file, CopyThrottle read) throws IOException {
+    /** @param throttle limits the read rate */
+    static String of(Path file, CopyThrottle throttle) throws IOException {
         MessageDigest digest = digest();
         byte[] buffer = new byte[BUFFER_BYTES];
         try (InputStream in = Files.newInputStream(file)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 digest.update(buffer, 0, count);
-                read.moved(count);
+                throttle.moved(count);
             }
         }
         return HexFormat.of().formatHex(digest.digest());

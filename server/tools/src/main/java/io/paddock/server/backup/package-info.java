@@ -6,14 +6,14 @@
  *       transactions after it. Its {@link Manifest} lists the files.
  *   <li>{@link BackupWriter} starts a backup, or adds the new transactions to the newest backup in a separate file. It never
  *       changes a snapshot or log that it has written.
- *   <li>{@link BackupSelection} finds the backup for a zxid or a time. A {@link Period} says which times a backup
+ *   <li>{@link BackupSelection} finds the backup for a zxid or a time. A {@link Period} records which times a backup
  *       covers.
  *   <li>{@link RebuiltTree} is the tree at a {@link Moment}. {@link BackupActions} replaces a server's data with that
  *       tree, or {@code SubtreeExport} writes a subtree for an import into a running server.
  * </ul>
  *
  * <p><b>A backup holds only committed transactions.</b> A server logs proposals before a quorum has them, and may have
- * to truncate them later. So the caller first asks the server for its last applied zxid, and no later transaction is
+ * to truncate them later. So the caller first queries the server for its last applied zxid, and no later transaction is
  * copied. A truncation therefore never prevents the extension of a backup. A backup is extended only if the server's
  * log has the backup's last transaction, byte for byte.
  *
