@@ -21,7 +21,7 @@ final class CompletionCommand implements Subcommand {
     @Override
     public Exit run(Terminal terminal) {
         AutoComplete.bash("paddock", spec.root().commandLine()).lines().forEach(terminal::println);
-        // picocli's alias for this builtin of bash has no effect within eval.
+        // picocli defines an alias for the bash builtin compopt, but an alias has no effect within eval.
         terminal.println("if [ -n \"${ZSH_VERSION-}\" ]; then function compopt { :; }; fi");
         return Exit.OK;
     }

@@ -29,7 +29,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Chooses between the two doctors, and prints the report. */
+/** {@code paddock doctor}: checks either a server's files or a running ensemble, and prints the report. */
 @Command(
         name = "doctor",
         header = "Check a running ensemble, or a server's files",
@@ -93,7 +93,7 @@ final class DoctorCommand implements Subcommand, Aliased {
     private Report check(Terminal terminal) throws IOException, InterruptedException {
         Path config = spec.findOption("--config").getValue();
         OptionSpec server = spec.findOption("--server");
-        // Without a target, the script checks the files of --config, and paddock checks the local server.
+        // Without a target, zkDoctor.sh checks the files in --config, and paddock checks the running local server.
         boolean checksConfig = target == null
                 && !servers.isNamed()
                 && !Aliased.script(terminal).isEmpty();
@@ -102,7 +102,7 @@ final class DoctorCommand implements Subcommand, Aliased {
         } else if (config != null && !Files.isDirectory(config)) {
             throw new UsageError("--config needs a directory, and " + config + " is not one.");
         }
-        // bin/paddock applies the same rule. A mistyped file name must not be taken for a host.
+        // bin/paddock applies the same rule. A mistyped file name must not be mistaken for a host name.
         if (target != null && target.getPath().contains(":") && !target.isAbsolute() && !target.exists()) {
             server.setValue(
                     spec.positionalParameters().get(0).originalStringValues().get(0));

@@ -8,10 +8,10 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/** The text of {@code --help}, which must fit 24 lines. */
+/** Builds the text of {@code --help}, which must fit in 24 lines. */
 final class Help {
 
-    /** Commands whose names explain them share a line of the overview. */
+    /** Commands with self-explanatory names that share one line of the overview. */
     private record Group(List<String> commands, String text) {}
 
     private static final List<Group> GROUPS = List.of(
@@ -21,7 +21,7 @@ final class Help {
             new Group(List.of("demo", "trial"), "Run three local servers, or observe a ZooKeeper ensemble"),
             new Group(List.of("log", "snapshot"), "Print, repair or compare data files"));
 
-    /** The only commands that a typo may suggest. The others delete data, or take a server or its clients out of service. */
+    /** The only commands that are suggested for a typo. The others delete data, or take a server or its clients out of service. */
     private static final String HARMLESS_COMMANDS =
             "status|access|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|trial|report|completion"
                     + "|member|backup|take|list|verify|export|log|snapshot|dump|summary|compare";
@@ -40,7 +40,7 @@ final class Help {
                 .filter(name -> name.startsWith(typed))
                 .findFirst()
                 .orElseGet(() -> Spelling.closest(typed, names));
-        // Every short option is within one letter of every other.
+        // Suggest nothing for a short option, because all short options differ by only one letter.
         return typed.length() > 2 && closest != null && maySuggest(closest) ? closest : null;
     }
 

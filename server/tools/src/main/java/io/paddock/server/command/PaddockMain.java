@@ -67,7 +67,7 @@ public final class PaddockMain {
 
     private static final int HELP_COLUMNS = 100;
 
-    /** These wrong calls exit with 2, even though the command's other mistakes have the 1 of ZooKeeper's script. */
+    /** Matches invalid command lines that exit with 2. The other usage errors of these commands exit with 1, like ZooKeeper's scripts. */
     private static final String ALWAYS_USAGE =
             "purge( [^-].*)?|(purge|init).* (-s|--server|--user|--auth-file|--client-configuration) .*";
 
@@ -78,7 +78,7 @@ public final class PaddockMain {
             scope = ScopeType.INHERIT)
     boolean help;
 
-    /** The script takes this option out, because it chooses the environment files. It is declared for the help and the completion. */
+    /** The script consumes this option to choose the environment files. It is declared here only for help and completion. */
     @Option(
             names = "--config",
             paramLabel = "DIR",
@@ -92,7 +92,7 @@ public final class PaddockMain {
     private PaddockMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        // The offset lets the script tell a result from a JVM that fails to start.
+        // The offset lets the script distinguish a command's exit code from that of a JVM that failed to start.
         System.exit(Integer.getInteger("paddock.exitCodeOffset", 0) + run(Terminal.ofProcess(), arguments));
     }
 
@@ -104,7 +104,7 @@ public final class PaddockMain {
             } finally {
                 terminal.flush();
             }
-        } catch (Terminal.OutputClosed readerHasEnough) {
+        } catch (Terminal.OutputClosed closedByReader) {
             return Exit.OK.code();
         } catch (UncheckedIOException e) {
             terminal.error(describe(e.getCause()));
@@ -118,7 +118,7 @@ public final class PaddockMain {
         return Exit.FAILED.code();
     }
 
-    /** Returns a parser that knows all subcommands. */
+    /** Returns a parser with all subcommands registered. */
     public static CommandLine parser() {
         CommandLine parser = new CommandLine(new PaddockMain());
         ScriptCommands.all().forEach(command -> parser.addSubcommand(command.name(), command));
@@ -133,26 +133,26 @@ public final class PaddockMain {
     }
 
     private static Exit parseAndRun(Terminal terminal, String[] arguments) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(arguments));
-        boolean isHelpCommand = words.indexOf("help") == 0;
+        List<String> args = new ArrayList<>(List.of(arguments));
+        boolean isHelpCommand = args.indexOf("help") == 0;
         if (isHelpCommand) {
-            words.add("--" + words.remove(0));
+            args.add("--" + args.remove(0));
         }
         CommandLine named = parser();
         Aliased alias = Aliased.script(terminal).isEmpty()
                 ? null
-                : nearest(Aliased.class, named.getSubcommands().get(words.get(0)));
+                : nearest(Aliased.class, named.getSubcommands().get(args.get(0)));
         ParameterException problem;
         try {
             List<CommandLine> path =
-                    named.parseArgs(words.toArray(String[]::new)).asCommandLineList();
+                    named.parseArgs(args.toArray(String[]::new)).asCommandLineList();
             named = path.get(path.size() - 1);
             if (path.get(0).isVersionHelpRequested()) {
                 terminal.println(Version.summary());
                 return Exit.OK;
             } else if ((isHelpCommand || alias != null)
                     && !named.getUnmatchedArguments().isEmpty()) {
-                throw new UnmatchedArgumentException(named, named.getUnmatchedArguments()); // --help hides them.
+                throw new UnmatchedArgumentException(named, named.getUnmatchedArguments()); // Ignored with --help.
             }
             boolean wantsHelp = path.stream().anyMatch(CommandLine::isUsageHelpRequested);
             Subcommand subcommand = named.getSubcommands().isEmpty() ? nearest(Subcommand.class, named) : null;
@@ -171,11 +171,11 @@ public final class PaddockMain {
             problem = new ParameterException(named, e.getMessage());
         }
         return alias == null
-                ? usageError(terminal, problem, String.join(" ", words))
+                ? usageError(terminal, problem, String.join(" ", args))
                 : alias.scriptMisuse(terminal, problem);
     }
 
-    /** Returns the command, or else the nearest one above it, that has this type. Null if there is none. */
+    /** Returns the command, or else its nearest parent command, that has this type. Returns null if there is none. */
     private static <T> T nearest(Class<T> type, CommandLine command) {
         if (command == null) {
             return null;
@@ -199,16 +199,16 @@ public final class PaddockMain {
                 || unmatched.getUnmatched().isEmpty()) {
             return e.getMessage();
         }
-        // The arguments after an unknown option, and its value, may be a password.
-        String word = unmatched.getUnmatched().get(0).split("=", 2)[0];
-        String kind = word.startsWith("-")
+        // Print only the option's name, because its value or the following arguments may be a password.
+        String argument = unmatched.getUnmatched().get(0).split("=", 2)[0];
+        String kind = argument.startsWith("-")
                 ? "Unknown option "
                 : e.getCommandLine().getSubcommands().isEmpty() ? "Unexpected argument " : "Unknown command ";
-        String similar = Help.suggestion(word, e.getCommandLine());
-        return kind + word + "." + (similar == null ? "" : " Did you mean " + similar + "?");
+        String similar = Help.suggestion(argument, e.getCommandLine());
+        return kind + argument + "." + (similar == null ? "" : " Did you mean " + similar + "?");
     }
 
-    /** The message of these exceptions is only the file's name. */
+    /** Returns a message for the user. Some file system exceptions have only the file name as their message. */
     public static String describe(IOException e) {
         if (e instanceof NoSuchFileException) {
             return e.getMessage() + " does not exist.";

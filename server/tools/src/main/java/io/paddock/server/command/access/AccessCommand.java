@@ -63,7 +63,10 @@ public final class AccessCommand implements Subcommand {
     private final List<String> notes = new ArrayList<>();
 
     private final List<String> warnings = new ArrayList<>();
-    /** Warnings about a usable draft. Scripts expect the exit code 0 for it, and the report of the next step judges the installed policy. */
+    /**
+     * Warnings about a draft that is still usable. They leave the exit code at 0, as scripts expect; a later report checks the installed
+     * policy.
+     */
     private final List<String> advice = new ArrayList<>();
 
     @Override
@@ -72,7 +75,7 @@ public final class AccessCommand implements Subcommand {
             throw new UsageError("--app and --ignore need --draft, which excludes --explain and --json.");
         }
         Applications applications = new Applications(apps, ignored);
-        ask(servers.members(terminal));
+        queryServers(servers.members(terminal));
         if (responses.isEmpty()) {
             Messages.withoutRepeats(warnings).forEach(terminal::note);
             throw new IOException("No server has reported on an access policy. See docs/security/secure-ensemble.md.");
@@ -89,10 +92,10 @@ public final class AccessCommand implements Subcommand {
         if (draft) {
             printDraft(terminal, applications, rows, znodes);
         } else if (json) {
-            // Scripts take every path in this output for a refusal.
+            // Scripts treat every path in this output as a refused request.
             responses.values().forEach(fields -> fields.keySet().removeAll(Set.of("grants", "znodes")));
             terminal.json(new TreeMap<>(Map.of("servers", responses, "warnings", warnings)));
-            notes.clear(); // The responses have the same facts.
+            notes.clear(); // The JSON already has these notes.
         } else if (question.isEmpty()) {
             printRefusals(terminal, rows);
         } else {
@@ -103,12 +106,13 @@ public final class AccessCommand implements Subcommand {
         notes.forEach(note -> terminal.note(prefix + "Note: " + note));
         Messages.withoutRepeats(warnings).forEach(terminal::warn);
         advice.forEach(warning -> terminal.note(prefix + "Warning: " + warning));
-        // Clients may restore watches before they authenticate. A watch that stays without a grant has another action.
+        // Ignore refused watch restores, because clients may restore watches before they authenticate. A watch that
+        // still has no grant later is reported under another action.
         boolean refuses = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
         return refuses || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
     }
 
-    private void ask(Members members) throws InterruptedException {
+    private void queryServers(Members members) throws InterruptedException {
         StringBuilder query = new StringBuilder(draft ? "access?show=used" : "access?show=refused");
         query.append("&details=true");
         for (int i = 0; i < question.size(); i++) {

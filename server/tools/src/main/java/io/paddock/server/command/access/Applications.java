@@ -17,11 +17,17 @@ import java.util.stream.Stream;
 
 /** Groups clients into applications: by the user's {@code NAME=ID} values, or else by their most specific identity. */
 record Applications(List<String> named, List<String> ignored) {
-    /** The grantees are the identities for its grants. A client is a list of identities. */
+    /**
+     * @param grantees the identities that receive the application's grants
+     * @param clients each client is a list of identities
+     */
     record Application(String name, Set<String> grantees, List<List<String>> clients, List<Row> rows) {}
 
     private static final AccessRules SCHEMES = new AccessRules(AuthOptions.DEFAULT);
-    /** Several applications may share a host's certificate, and any client can claim a digest user's name. */
+    /**
+     * Identity patterns, most specific first. Several applications may share a host's certificate, and any client can claim a digest user's
+     * name.
+     */
     private static final List<String> PREFERRED =
             List.of("sasl:.+", "(?!ip:|digest:|x509:)[^:]+:.+", "x509:.+", "digest:.*", "ip:.+");
 
@@ -63,7 +69,7 @@ record Applications(List<String> named, List<String> ignored) {
         return ignored.stream().anyMatch(identity -> matches(identity, client));
     }
 
-    /** The servers reveal no hash, so a digest user's grants go to its address. */
+    /** The servers do not reveal password hashes, so a digest user's grants go to its IP address. */
     private String[] nameAndGrantee(List<String> client) {
         List<String> ranked = PREFERRED.stream()
                 .flatMap(pattern -> client.stream().filter(identity -> identity.matches("(?s)" + pattern)))

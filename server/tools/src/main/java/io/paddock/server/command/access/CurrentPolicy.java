@@ -16,9 +16,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The policy that a draft extends. The lines lack the line {@code end}. */
+/** The policy that a draft extends. {@code lines} omits the final {@code end} line. */
 record CurrentPolicy(List<String> lines, List<Grant> grants) {
-    /** A server sends neither hashes nor comments, which may hold secrets. So the lines come from this host's file, if it has the same policy. */
+    /**
+     * Reads the lines from this host's policy file if it has the same policy, because a server omits hashes and comments, which may hold
+     * secrets.
+     */
     static CurrentPolicy of(Response response, List<String> warnings) throws IOException {
         Optional<List<String>> local = localLines(response);
         return new CurrentPolicy(

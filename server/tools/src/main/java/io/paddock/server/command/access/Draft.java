@@ -20,12 +20,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds grants for the observed requests to a policy. The new grants never overlap those of another application. In each subtree that only one
- * application uses, that application gets the prefix that covers its requests, and the ancestors that hold nothing else. Every other grant is commented
- * out, for the operator to decide. Used once, by one thread.
+ * Adds grants for the observed requests to a policy. The new grants never overlap those of another application. If only one application
+ * uses a subtree, it is granted the prefix that covers its requests, widened to ancestors that contain nothing else. Every other grant is
+ * commented out for the operator to review. Used once, by one thread.
  */
 final class Draft {
-    /** A use is not {@code needed} if the policy tolerates it on an ancestor of the application's other paths. */
+    /**
+     * An observed use of a path. {@code needed} is false if the path is an ancestor of the application's other paths, and the policy allows
+     * the use there.
+     */
     private record Use(Path path, boolean below, int permissions, boolean needed, boolean readsAcl) {
         boolean changes() {
             return needed && permissions != Acl.READ;
@@ -46,7 +49,7 @@ final class Draft {
     private final Set<List<String>> started;
     /** The applications that use a path or its descendants. */
     private final Map<Path, Set<String>> users = new HashMap<>();
-    /** The applications that use descendants whose names the servers have not kept. */
+    /** The applications that use descendants of a path whose names the servers did not record. */
     private final Map<Path, Set<String>> usersBelow = new HashMap<>();
 
     private final List<String> lines = new ArrayList<>();
@@ -54,7 +57,7 @@ final class Draft {
     private final Set<String> ownWarnings = new TreeSet<>();
     private final Set<String> ownAdvice = new TreeSet<>();
 
-    /** {@code started} has the clients whose start the servers have observed. */
+    /** @param started the clients whose startup the servers have observed */
     Draft(List<Application> applications, CurrentPolicy current, KnownZnodes znodes, Set<List<String>> started) {
         this.applications = applications;
         this.current = current;
@@ -81,7 +84,7 @@ final class Draft {
         }
     }
 
-    /** A subtree that the current policy lets an application change is taken, even if that application is idle or enforced. */
+    /** Reserves a subtree that the current policy lets an application change, even if that application is idle or already under enforcement. */
     private void reserve(Grant grant) {
         if (grant.permissions() == Acl.READ) {
             return;
@@ -97,7 +100,7 @@ final class Draft {
         at(usersBelow, grant.prefix()).addAll(owners);
     }
 
-    /** Adds its own notes, warnings and advice to the lists, and repeats all of them as comments. */
+    /** Returns the drafted policy. Adds the draft's notes, warnings and advice to the lists, and includes all their entries as comments. */
     String text(List<String> notes, List<String> warnings, List<String> advice) {
         applications.forEach(this::addApplication);
         if (applications.isEmpty()) {
@@ -183,7 +186,7 @@ final class Draft {
         }
         int permissions = permissionsOf(uses) | Acl.READ;
         if (permissions != Acl.READ) {
-            // Hadoop's elector, for one, compares the ACLs of its znodes at each later start, and repairs them.
+            // Hadoop's elector, for example, checks and repairs the ACLs of its znodes at every later start.
             boolean maySetAcls = !started.containsAll(app.clients())
                     || uses.stream().anyMatch(Use::readsAcl)
                     || znodes.anyAtOrBelow(prefix, znode -> !znode.openAcl());
@@ -225,7 +228,7 @@ final class Draft {
     }
 
     private void addGrant(Application app, Path prefix, int permissions, List<Use> uses, String objection) {
-        // Curator's caches create the container that they read, if it has vanished.
+        // Curator's caches re-create the container that they read if it has been deleted.
         boolean readsContainer = uses.stream().anyMatch(use -> use.needed && znodes.is(use.path, Lifetime.CONTAINER));
         for (String grantee : app.grantees()) {
             if (isAlreadyGranted(app, grantee, uses)) {
@@ -274,7 +277,7 @@ final class Draft {
                 && other.clients().stream().anyMatch(client -> Applications.matches(grantee, client));
     }
 
-    /** Returns the largest subtree around the path that no other application uses, or null. */
+    /** Returns the root of the largest subtree that contains the path and that no other application uses, or null. */
     private Path ownSubtree(String app, Path path) {
         return lineage(path).stream()
                 .takeWhile(each -> Set.of(app).containsAll(at(usersBelow, each)))
@@ -283,7 +286,7 @@ final class Draft {
                 .orElse(null);
     }
 
-    /** A request with an invalid path fails under any policy. */
+    /** Skips requests with an invalid path, which fail under any policy. */
     private static List<Use> uses(Application app) {
         List<Row> rows =
                 app.rows().stream().filter(row -> Path.of(row.path()).isValid()).toList();

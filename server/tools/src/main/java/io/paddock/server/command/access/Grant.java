@@ -14,7 +14,10 @@ record Grant(Path prefix, String identity, int permissions) {
         return appliesTo(identity, client);
     }
 
-    /** Matches an identity of a policy. Like {@code --explain}, this assumes that a digest user has the right password. */
+    /**
+     * Returns true if a policy's identity matches the client. Like {@code --explain}, this assumes that a digest user has the right
+     * password.
+     */
     static boolean appliesTo(String identity, List<String> client) {
         return identity.equals("world:anyone")
                 || client.contains(identity)

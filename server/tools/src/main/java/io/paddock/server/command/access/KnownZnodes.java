@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What the servers have said about the znodes on and above the used and granted paths. Immutable. */
+/** The servers' facts about the znodes at used or granted paths, and about their ancestors. Immutable. */
 final class KnownZnodes {
     private final Map<Path, ZnodeFacts> byPath = new HashMap<>();
     private final Map<Path, List<ZnodeFacts>> byParent = new HashMap<>();
@@ -46,8 +46,8 @@ final class KnownZnodes {
     }
 
     /**
-     * An application can create its granted path only while the parent exists. Returns a warning, with its cure, for each parent that is missing or
-     * can vanish. A parent that stays also keeps the containers above it.
+     * Returns a warning with a remedy for each parent of a granted path that is missing or may be deleted automatically. An application can
+     * create its granted path only while the parent exists. A parent that remains also keeps the containers above it from being deleted.
      */
     List<String> unreliableParents(List<Grant> grants) {
         Map<Path, List<Grant>> byPrefix = grants.stream().collect(Collectors.groupingBy(Grant::prefix));
@@ -63,8 +63,8 @@ final class KnownZnodes {
                         each + " does not exist, and the applications below it may not create it. " + create(each));
             }
             if (is(parent, Lifetime.CONTAINER)
-                    && children(parent).stream().noneMatch(child -> stays(child, byPrefix))) {
-                // A lock or a service registry would take another child for one of its members.
+                    && children(parent).stream().noneMatch(child -> isPermanent(child, byPrefix))) {
+                // A lock or a service registry would mistake an extra child for one of its members.
                 boolean hasMembers =
                         children(parent).stream().anyMatch(child -> child.lifetime() == Lifetime.EPHEMERAL);
                 warnings.put(
@@ -86,13 +86,13 @@ final class KnownZnodes {
         return false;
     }
 
-    /** An application may delete its own root when it stops. */
-    private static boolean stays(ZnodeFacts child, Map<Path, List<Grant>> byPrefix) {
+    /** Returns true if the child can be expected to remain. An application with delete permission may delete its own root when it stops. */
+    private static boolean isPermanent(ZnodeFacts child, Map<Path, List<Grant>> byPrefix) {
         return child.lifetime() == Lifetime.PERSISTENT
                 && byPrefix.getOrDefault(child.path(), List.of()).stream().noneMatch(grant -> grant.has(Acl.DELETE));
     }
 
-    /** A client has chosen the path, and the operator pastes the command into a shell. */
+    /** Quotes the path, because a client chose it and the operator will paste the command into a shell. */
     private static String create(Path path) {
         String text = path.toString();
         return "Run as the super user: bin/paddock shell create "

@@ -25,7 +25,7 @@ record Response(String server, Map<String, Object> fields) {
         return text("mode").equals("enforce");
     }
 
-    /** Returns false for a release that sends neither its grants nor facts about znodes and starts. */
+    /** Returns false for an earlier release, which reports no grants, znodes or client starts. */
     boolean hasDetails() {
         return fields.containsKey("znodes");
     }
@@ -52,13 +52,13 @@ record Response(String server, Map<String, Object> fields) {
     List<Row> rows(String table) {
         List<Row> rows = new ArrayList<>();
         for (Map<?, ?> client : list(table, Map.class)) {
-            List<String> who = cast(client.get("identities"), String.class);
+            List<String> identities = cast(client.get("identities"), String.class);
             for (Map<?, ?> use : cast(client.get("paths"), Map.class)) {
                 List<Action> actions = cast(use.get("actions"), String.class).stream()
                         .map(name -> Action.valueOf(name.toUpperCase(Locale.ROOT)))
                         .toList();
                 rows.add(new Row(
-                        who, (String) use.get("path"), (Boolean) use.get("below"), actions, (Long) use.get("count")));
+                        identities, (String) use.get("path"), (Boolean) use.get("below"), actions, (Long) use.get("count")));
             }
         }
         return rows;

@@ -1,2 +1,5 @@
-/** {@code paddock access}: merges what the servers' access policies have observed. It runs on the main thread, and uses the core's {@code policy}. */
+/**
+ * {@code paddock access}: merges the servers' observations under their access policies. It runs on the main thread, and uses the core's
+ * {@code policy}.
+ */
 package io.paddock.server.command.access;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Starts, shows and stops the servers of the demonstration. */
+/** {@code paddock demo}: starts and stops three local servers, and shows their status. */
 @Command(name = "demo", header = "Run three servers on this machine")
 public final class DemoCommand implements Subcommand, Aliased {
 
@@ -68,7 +68,7 @@ public final class DemoCommand implements Subcommand, Aliased {
         }
         this.terminal = terminal;
         directory = directory.toAbsolutePath();
-        table |= terminal.isInteractive(); // Scripts keep getting the lines that they parse.
+        table |= terminal.isInteractive(); // Piped output keeps the line format that scripts parse.
         boolean succeeded = switch (action) {
             case "start" -> start(servers());
             case "status" -> status(servers());
@@ -118,7 +118,7 @@ public final class DemoCommand implements Subcommand, Aliased {
         for (DemoServer server : servers) {
             server.writeConfiguration(Integer.parseInt(port));
             print("Server " + server.id() + ", clients on port " + server.clientPort() + ": ");
-            if (!server.run("start", terminal) && !server.hasProcess()) { // It may have been running.
+            if (!server.run("start", terminal) && !server.hasProcess()) { // It may already be running.
                 terminal.note("The server's output is in the .out file in " + server.home() + ".");
                 succeeded = false;
             }

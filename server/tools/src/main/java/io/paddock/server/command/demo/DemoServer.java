@@ -28,7 +28,7 @@ record DemoServer(int id, Path home) {
 
     static final List<Integer> IDS = List.of(1, 2, 3);
 
-    /** Keeps a configuration that exists, which may have other ports. */
+    /** Writes zoo.cfg and myid, unless zoo.cfg exists. An existing file may use other ports. */
     void writeConfiguration(int firstPort) throws IOException {
         if (Files.isRegularFile(config())) {
             return;
@@ -40,7 +40,7 @@ record DemoServer(int id, Path home) {
                 .append("clientPort=" + port + "\nclientPortAddress=127.0.0.1\n")
                 .append("admin.serverPort=" + (port + 30) + "\n")
                 .append("metricsPort=" + (port + 50) + "\nmetricsPortAddress=127.0.0.1\n");
-        for (int other : IDS) { // With the client ports, so that paddock status finds all servers.
+        for (int other : IDS) { // Include client ports, so that paddock status finds all servers.
             int base = firstPort + other - 1;
             text.append(
                     "server." + other + "=127.0.0.1:" + (base + 10) + ":" + (base + 20) + ";127.0.0.1:" + base + "\n");
@@ -60,7 +60,10 @@ record DemoServer(int id, Path home) {
         return setting(port).isEmpty() ? "-" : "http://127.0.0.1:" + setting(port) + path;
     }
 
-    /** Returns whether {@code start} or {@code stop} has succeeded. Only the script can run the server's environment files. It prints the result. */
+    /**
+     * Runs {@code start} or {@code stop}, prints the result, and returns true on success. Uses zkServer.sh, because only the script can
+     * source the server's environment files.
+     */
     boolean run(String action, Terminal terminal) throws IOException, InterruptedException {
         terminal.rawOut().flush();
         if (WindowsServer.isUsed(terminal)) {
@@ -70,7 +73,7 @@ record DemoServer(int id, Path home) {
         ProcessBuilder builder = new ProcessBuilder(script, "--config", home.toString(), action, "zoo.cfg");
         ServerProcess.restoreEnvironment(builder.environment());
         builder.environment().put("ZOO_LOG_DIR", home.toString());
-        // A demonstration does not turn off the installation's built-in defaults.
+        // Running the demo must not disable the installation's built-in defaults.
         builder.environment().put("PADDOCK_SKIP_CONFIG_RECORD", "true");
         builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.DISCARD);
         return builder.start().waitFor() == 0;

@@ -1,2 +1,2 @@
-/** {@code paddock demo} and {@code zkEnsemble.sh}: three servers on one machine, each in a process of its own. One thread. */
+/** {@code paddock demo} and {@code zkEnsemble.sh}: three servers on one machine, each in its own process. The command is single-threaded. */
 package io.paddock.server.command.demo;

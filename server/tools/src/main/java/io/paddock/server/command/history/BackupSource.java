@@ -65,7 +65,7 @@ record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) i
         filesOf(holding).export(path, beforeZxid, history, gapAfter, out);
     }
 
-    /** Returns the first backup from this index on that has transactions before the position. */
+    /** Returns the index of the first backup, starting at {@code from}, that has transactions before the position. */
     private int indexBefore(Position position, int from) {
         int index = from;
         while (index < backups.size()
@@ -78,7 +78,7 @@ record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) i
     private HistoryPage.Oldest oldest(HistoryQuery query) throws IOException {
         HistoryPage.Oldest oldest = null;
         for (int i = backups.size() - 1; i >= 0 && oldest == null; i--) {
-            // A page before the first zxid reads no record.
+            // A page before the first zxid reads no records.
             oldest = filesOf(backups.get(i))
                     .search(query.continueAt(new Position(0, 0)))
                     .oldest();

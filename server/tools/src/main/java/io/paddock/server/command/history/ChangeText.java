@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Prints changes for people: one line for each transaction, and below it the znodes that it changed. Used by the main thread. */
+/** Prints changes as text: one line for each transaction, followed by the znodes that it changed. Used by the main thread. */
 final class ChangeText {
 
-    /** The form that {@code --since} accepts. */
+    /** A format that {@code --since} also accepts. */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX").withZone(ZoneId.systemDefault());
 

@@ -48,7 +48,12 @@ record DirectorySource(DataDirs directories, long committedZxid, Progress progre
         export(path, beforeZxid, List.of(this), HighestNumbers.NO_GAP, out);
     }
 
-    /** Takes the znodes from these files, and their numbers from all parts of a history, between which transactions after {@code gapAfter} are missing. */
+    /**
+     * Exports a subtree from these files, with the highest sequence numbers and versions found anywhere in {@code history}.
+     *
+     * @param gapAfter the zxid after which transactions are missing between the parts of {@code history}, or
+     *     {@link HighestNumbers#NO_GAP}
+     */
     void export(Path path, long beforeZxid, List<DirectorySource> history, long gapAfter, OutputStream out)
             throws IOException {
         try {

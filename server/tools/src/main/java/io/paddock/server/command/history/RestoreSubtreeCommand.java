@@ -123,10 +123,10 @@ public final class RestoreSubtreeCommand implements Subcommand {
         return counts.refused() > 0 || counts.numberWarnings() > 0 || counts.lacksNumbers() ? Exit.WARNING : Exit.OK;
     }
 
-    /** Without this check, the preview would promise znodes that cannot be created. */
+    /** Throws if the parent is missing. Otherwise the preview would list znodes that cannot be created. */
     private static void requireParent(Client client, Path target) throws IOException, InterruptedException {
         String parent = target.isRoot() ? "/" : target.parent().toString();
-        client.blocking().await(client.sync(parent)); // The session's server may not have applied the mistake yet.
+        client.blocking().await(client.sync(parent)); // This server may not have applied the wrong change yet.
         if (client.blocking().await(client.exists(parent)).isEmpty()) {
             throw new IOException("The parent " + parent + " does not exist. Restore or create it first.");
         }
@@ -177,7 +177,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         }
     }
 
-    /** Passes the import's reasons for refused znodes on. */
+    /** Prints the import's reasons for refusing znodes to the terminal. */
     private record Warnings(Terminal terminal) implements Sink {
 
         @Override

@@ -50,7 +50,7 @@ final class SearchSummary {
         return changes;
     }
 
-    /** Where the next page begins, or null. */
+    /** Returns the position at which the next page begins, or null if there is no further page. */
     String next() {
         return next;
     }

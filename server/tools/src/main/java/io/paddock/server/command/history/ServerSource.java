@@ -27,7 +27,7 @@ record ServerSource(AdminClient admin) implements Source {
         } catch (AdminClient.NoRoute e) {
             throw outOfReach(e);
         } catch (IOException e) {
-            // Release 1.0.0 has no other sign for this.
+            // Release 1.0.0 reports an unsupported parameter only in the message text.
             if (StatusParser.lacksParameter(e.getMessage(), "routine")) {
                 throw new IOException(
                         admin.url() + " runs an earlier release, which cannot leave out routine changes."
@@ -54,7 +54,7 @@ record ServerSource(AdminClient admin) implements Source {
         }
     }
 
-    /** Adds the way that needs neither a running server nor credentials. */
+    /** Adds the advice to use {@code --dir}, which needs neither a running server nor credentials. */
     static IOException outOfReach(IOException cause) {
         return new IOException(
                 Messages.join(List.of(
@@ -63,7 +63,7 @@ record ServerSource(AdminClient admin) implements Source {
                 cause);
     }
 
-    /** Only a server that lacks the command reports an error with status 200. */
+    /** Throws if the response has an error field. With HTTP status 200, that happens only if the server lacks the command. */
     private Map<String, Object> withoutError(Map<String, Object> fields) throws IOException {
         if (fields.get("error") != null) {
             throw new IOException(admin.url() + " responded: " + fields.get("error")

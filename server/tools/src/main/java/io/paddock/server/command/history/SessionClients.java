@@ -28,7 +28,7 @@ final class SessionClients {
     private final Path dataDir;
     private final Members members;
 
-    /** Why a server did not respond. It is not asked again. */
+    /** The error of each server that did not respond. These servers are not queried again. */
     private final Map<Member, String> failures = new LinkedHashMap<>();
 
     /** Either argument may be null. */
@@ -64,7 +64,7 @@ final class SessionClients {
                 .filter(member -> !failures.containsKey(member))
                 .toList();
         for (Members.Result<Excerpt> result :
-                new Members(reachable, members.ensemble(), members.settings()).askAll(admin -> ask(admin, sessions))) {
+                new Members(reachable, members.ensemble(), members.settings()).askAll(admin -> fetchExcerpt(admin, sessions))) {
             if (result.failure() == null) {
                 excerpts.add(result.value());
             } else {
@@ -77,7 +77,7 @@ final class SessionClients {
         return excerpts;
     }
 
-    private static Excerpt ask(AdminClient admin, Set<Long> sessions) throws IOException {
+    private static Excerpt fetchExcerpt(AdminClient admin, Set<Long> sessions) throws IOException {
         String ids = sessions.stream().map(SessionId::text).collect(Collectors.joining(","));
         try (InputStream body = admin.open("session_journal", Map.of("ids", ids))) {
             return Excerpt.parse(body.readNBytes(RESPONSE_BYTES_MAX));

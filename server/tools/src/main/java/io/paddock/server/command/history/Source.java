@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Where the snapshots and logs are read. */
+/** A source of snapshots and logs: a running server, a data directory or backups. */
 interface Source {
 
-    /** Takes the parameters of the AdminServer's command {@code history}, and returns its fields. */
+    /** Returns one page of changes. The parameters and the returned fields are those of the AdminServer's {@code history} command. */
     Map<String, Object> page(Map<String, String> parameters) throws IOException;
 
     /** Writes a subtree as it was before a zxid, in the format of the shell's {@code export}. */
     void export(Path path, long beforeZxid, OutputStream out) throws IOException;
 
-    /** Returns the parameters in the form in which HTTP delivers them. */
+    /** Converts the parameters to the multi-valued form of an HTTP query. */
     static Map<String, List<String>> asRequest(Map<String, String> parameters) {
         return parameters.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> List.of(entry.getValue())));

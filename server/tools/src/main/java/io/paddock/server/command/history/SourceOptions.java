@@ -57,7 +57,7 @@ final class SourceOptions {
         return directory != null && directory.endsWith(FILES) ? directory.resolve("..") : directory;
     }
 
-    /** Accepts {@code version-2} itself, and a folder into which somebody has copied the files. */
+    /** Returns the directory with the data files. Also accepts {@code version-2} itself, or any folder into which the files were copied. */
     private static Path filesIn(Path given) throws IOException {
         if (!Files.isDirectory(given)) {
             throw new IOException(given + " is not a directory.");

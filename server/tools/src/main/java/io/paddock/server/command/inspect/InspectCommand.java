@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments of {@code paddock inspect}, and the directories that they stand for. */
+/** {@code paddock inspect}: resolves the arguments to data directories, inspects them and prints the report. */
 @Command(
         name = "inspect",
         header = "Show what a stopped server's files hold",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit codes: 0 usable, 3 empty or with a warning, 4 corrupt, quarantined or missing.")
 public final class InspectCommand implements Subcommand {
 
-    /** One argument. It has either its directories, or the one that does not exist. */
+    /** A resolved argument. Either {@code directories} is set, or {@code absent} is a directory that does not exist. */
     private record Target(String name, DataDirs directories, Path absent) {}
 
     @Parameters(
@@ -91,7 +91,10 @@ public final class InspectCommand implements Subcommand {
                 .orElseThrow();
     }
 
-    /** The zoo.cfg files of several machines often name the same dataDir. One server's data would then pass for that of all. */
+    /**
+     * Rejects arguments that resolve to the same directory. The zoo.cfg files of several machines often name the same dataDir, and one
+     * server's data would then be reported for all of them.
+     */
     private static void requireDistinct(List<Target> located) throws IOException {
         for (int i = 0; i < located.size(); i++) {
             Path snapshots = located.get(i).directories.snapshots();
@@ -104,19 +107,22 @@ public final class InspectCommand implements Subcommand {
         }
     }
 
-    /** A forgotten dataLogDir would make the data look older than it is. So the local server's is added without being named. */
+    /**
+     * Resolves an argument. Adds the local server's dataLogDir automatically, because without its logs the data would look older than it
+     * is.
+     */
     private static DataDirs locate(Path path, Terminal terminal) throws IOException {
         Path config = Files.isDirectory(path) ? path.resolve("zoo.cfg") : path;
         if (Files.isRegularFile(config) && !Files.exists(path.resolve("version-2"))) {
             return directoriesOf(LocalConfig.read(config));
         }
         Path snapshots = filesIn(path);
-        return isLocalServers(snapshots, terminal)
+        return belongsToLocalServer(snapshots, terminal)
                 ? directoriesOf(LocalConfig.read(terminal.environment()))
                 : new DataDirs(snapshots, snapshots);
     }
 
-    private static boolean isLocalServers(Path snapshots, Terminal terminal) {
+    private static boolean belongsToLocalServer(Path snapshots, Terminal terminal) {
         try {
             return Files.isSameFile(
                     snapshots, filesIn(LocalConfig.read(terminal.environment()).dataDir()));
@@ -129,7 +135,10 @@ public final class InspectCommand implements Subcommand {
         return new DataDirs(filesIn(config.dataDir()), filesIn(config.dataLogDir()));
     }
 
-    /** Returns the directory's {@code version-2}, or else the directory itself. A directory that cannot be read must not pass for an empty one. */
+    /**
+     * Returns the directory's {@code version-2}, or else the directory itself. Throws if it is unreadable, so that it is not reported as
+     * empty.
+     */
     private static Path filesIn(Path directory) throws IOException {
         if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
             throw new IOException(directory + " is not a directory.");

@@ -9,14 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one server's directories hold.
+ * The contents of one server's data directories.
  *
- * @param name how the user has named them
- * @param lastZxid the end of the history that has no gap; -1 without data
- * @param lastTimeMs when the last transaction happened; 0 if that is unknown
- * @param epochs -1 for an epoch without a readable file
+ * @param name the argument that the user gave for the directories
+ * @param lastZxid the last zxid that recovery can reach without a gap; -1 if there is no data
+ * @param lastTimeMs the time of the last transaction; 0 if unknown
+ * @param epochs an epoch is -1 if its file is missing or unreadable
  * @param files oldest first
- * @param quarantines the folders of files that the server has set aside
+ * @param quarantines the folders into which the server has moved quarantined files
  */
 record Inspection(
         String name,
@@ -30,14 +30,14 @@ record Inspection(
         List<Finding> findings) {
 
     /**
-     * The order of an election. The epoch comes first, because a higher zxid of an earlier epoch can belong to a transaction that was never
-     * committed.
+     * Orders inspections as a leader election would. The epoch comes first, because a higher zxid of an earlier epoch can belong to a
+     * transaction that was never committed.
      */
     static final Comparator<Inspection> BY_AGE =
             Comparator.comparingLong(Inspection::epoch).thenComparingLong(Inspection::lastZxid);
 
     enum State {
-        /** The files hold a history without a gap. */
+        /** The files contain a history without gaps. */
         USABLE,
         EMPTY,
         CORRUPT,
@@ -71,12 +71,15 @@ record Inspection(
                         Exit.CRITICAL, absent + " does not exist. Check the path, and whether its disk is mounted.")));
     }
 
-    /** The newest epoch whose history the server has. A restored server has no epoch file, and a crash can leave an outdated one. */
+    /**
+     * Returns the newest epoch whose history the server has. Also uses the last zxid, because the epoch file is missing after a restore and
+     * may be outdated after a crash.
+     */
     long epoch() {
         return Math.max(epochs.current(), lastZxid < 0 ? -1 : Zxid.epoch(lastZxid));
     }
 
-    /** The highest zxid that any file shows, even after a gap or corruption. */
+    /** Returns the highest zxid in any file, even after a gap or corruption. */
     long highestZxid() {
         long highest = lastZxid;
         for (DataFile file : files) {

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Inspections as text and as JSON. */
+/** Formats inspections as text and as JSON. */
 final class InspectionReport {
 
     private InspectionReport() {}

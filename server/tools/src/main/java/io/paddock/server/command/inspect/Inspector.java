@@ -35,12 +35,13 @@ import java.util.TreeSet;
 /**
  * Inspects one server's directories. Used once, by one thread.
  *
- * <p>It follows recovery: the newest valid snapshot, then the log after it. A fault on that path is critical. A fault in an older file is a warning.
- * A file that cannot be opened fails the whole inspection, because the result could then name the wrong survivor.
+ * <p>It reads the files in the same order as recovery: the newest valid snapshot, then the log after it. A fault in these files is
+ * critical. A fault in an older file is a warning. A file that cannot be opened fails the whole inspection, because the result could
+ * otherwise name the wrong server as having the newest data.
  */
 final class Inspector {
 
-    /** The server's default. A longer record is accepted if it is whole. */
+    /** The server's default limit. A longer record is accepted if it is intact. */
     private static final long RECORD_BYTES_MAX = 2 << 20;
 
     private static final String NOT_CHECKED = "not checked";
@@ -51,7 +52,7 @@ final class Inspector {
     private final List<DataFile> files = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
-    /** The snapshot that a server would load, and what it shows; null if there is none. */
+    /** The snapshot that a server would load; null if there is none. */
     private SnapshotFile base;
 
     private SnapshotReader.Facts baseFacts;
@@ -62,7 +63,7 @@ final class Inspector {
     private long lastZxid = -1;
     private long lastTimeMs;
 
-    /** @param quick reads only the files that a start needs */
+    /** @param quick read only the files that a server needs at startup */
     Inspector(Disk disk, DataDirs directories, boolean quick) {
         this.disk = disk;
         this.directories = directories;
@@ -212,7 +213,7 @@ final class Inspector {
                     ? new DataFile(name(log), disk.size(log.path()), log.zxid(), -1, -1, NOT_CHECKED)
                     : readLog(log, i + 1 < logs.size() ? logs.get(i + 1).zxid() : TailCheck.NEWEST, isOld);
             files.add(file);
-            // A gap after the snapshot has been reported as critical.
+            // A gap after the snapshot has already been reported as critical.
             if (previousZxid >= 0
                     && isGap(previousZxid, log.zxid())
                     && (base == null || log.zxid() <= base.zxid() + 1)) {
@@ -261,7 +262,7 @@ final class Inspector {
         return findings.stream().anyMatch(finding -> finding.text().contains(log.path() + " is corrupt"));
     }
 
-    /** A server refuses to start with an empty database beside such copies. */
+    /** Reports renamed copies of data files. A server refuses to start with an empty database if such copies exist. */
     private void checkStrays(boolean isEmpty) throws IOException {
         List<String> strays = new ArrayList<>(SnapshotFile.strays(disk, directories.snapshots()));
         strays.addAll(LogFile.strays(disk, directories.logs()));
@@ -284,7 +285,10 @@ final class Inspector {
         }
     }
 
-    /** The folders of one quarantine have the same number in both directories, unless an operator has removed one of an earlier quarantine. */
+    /**
+     * Pairs the quarantine folders of both directories by name. The numbers match unless an operator has removed a folder of an earlier
+     * quarantine.
+     */
     private List<Inspection> quarantines() throws IOException {
         TreeSet<String> names = new TreeSet<>();
         QuarantineFolders.list(disk, directories)

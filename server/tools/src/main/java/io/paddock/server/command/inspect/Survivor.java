@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The choice among several servers' directories.
+ * The result of comparing several servers' directories to find the newest data.
  *
- * @param newest the usable directories with the newest data, which are equal; empty if none is usable
- * @param newerButUnusable corrupt or quarantined files that show later transactions
+ * @param newest the usable directories with the highest epoch and zxid; empty if none is usable
+ * @param newerButUnusable corrupt or quarantined directories that contain later transactions
  */
 record Survivor(List<Inspection> newest, List<Inspection> newerButUnusable, List<Inspection> missing) {
 

@@ -109,7 +109,10 @@ public final class BackupCommand implements Subcommand, Aliased {
         return actions.run(call, directories, end) ? Exit.OK : Exit.FAILED;
     }
 
-    /** Returns null, and prints the reason, if the log may hold uncommitted transactions that the server cannot tell apart. */
+    /**
+     * Queries the server for its last committed zxid. Prints the reason and returns null if that zxid cannot be determined, because the log
+     * may then contain uncommitted transactions.
+     */
     static Committed askServer(LocalConfig config, Take take, Terminal terminal) throws IOException {
         ConfigQuery values = config.values();
         Server address = config.clientAddress();
@@ -145,7 +148,7 @@ public final class BackupCommand implements Subcommand, Aliased {
         try {
             String file = secure ? Objects.toString(properties, null) : null;
             ClientSettings settings = ClientSettings.read(file, System.getProperties(), "");
-            // The address is mostly localhost, which few certificates name.
+            // The address is usually localhost, which few certificates include.
             return settings.forPort(secure)
                     .with("zookeeper.ssl.hostnameVerification", false)
                     .probe()

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prepares empty data directories. Like ZooKeeper's script, it prints its refusals to standard output. */
+/** Prepares empty data directories. Like ZooKeeper's script, it prints its errors to standard output. */
 @Command(name = "init", header = "Create empty data directories", exitCodeOnInvalidInput = 1)
 public final class InitCommand implements Subcommand, Aliased {
 
@@ -46,7 +46,7 @@ public final class InitCommand implements Subcommand, Aliased {
     @Override
     public Exit run(Terminal terminal) throws IOException {
         Path file = configFile == null ? defaultFile(terminal) : configFile;
-        myid = myid.strip(); // It may come from a file with CRLF, or from the padded output of a command.
+        myid = myid.strip(); // The value may come from a file with CRLF, or from padded command output.
         if (!myid.matches("[0-9]*")) {
             return refuse(terminal, myid + " is not a number: --myid takes one from 1 to 255");
         } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
@@ -60,7 +60,7 @@ public final class InitCommand implements Subcommand, Aliased {
         if (force) {
             ServerProcess server = ServerProcess.of(config, terminal.environment());
             Optional<ProcessHandle> running = server.find();
-            // An empty server without a PID file may go on: in a container it cannot be stopped first.
+            // Let a server without data and without a PID file keep running: in a container it cannot be stopped first.
             if (running.isEmpty() && (has(data.snapshots(), "snapshot\\.[1-9a-f].*") || has(data.logs(), "log\\..*"))) {
                 running = server.lockHolder();
             }
@@ -87,7 +87,7 @@ public final class InitCommand implements Subcommand, Aliased {
         List<Path> obsolete = new ArrayList<>();
         Path marker = dataDir.resolve("initialize");
         byte[] id = (myid + "\n").getBytes(StandardCharsets.US_ASCII);
-        // The target of a link may belong to another server.
+        // The target of a symbolic link may belong to another server.
         if (myid.isEmpty() || !Files.isRegularFile(myidFile, LinkOption.NOFOLLOW_LINKS)) {
             collect(myidFile, obsolete);
         } else {
@@ -127,9 +127,12 @@ public final class InitCommand implements Subcommand, Aliased {
                         : "Using myid of " + myid);
     }
 
-    /** The directory itself stays, with its owner and permissions. It may also be a mount point. */
+    /**
+     * Collects the directory's contents for deletion. The directory itself is kept, to preserve its owner and permissions, and because it
+     * may be a mount point.
+     */
     private static void collectData(Path directory, List<Path> obsolete, Terminal terminal) throws IOException {
-        if (has(directory, "quarantine-.*")) { // The server has set that data aside. It may be the last copy.
+        if (has(directory, "quarantine-.*")) { // Quarantined data may be the last copy.
             terminal.println(
                     "Keeping the quarantine-N folders in " + directory + "; remove them when you no longer need them");
         } else if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -156,7 +159,7 @@ public final class InitCommand implements Subcommand, Aliased {
         }
     }
 
-    /** Checks that the path can be deleted, and adds it after its contents. Follows no link. */
+    /** Checks that the path can be deleted, and adds it to the list after its contents. Does not follow symbolic links. */
     private static void collect(Path path, List<Path> obsolete) throws IOException {
         FileChecks.requireRemovable(path);
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a probe with the system properties of the server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The probe's JVM must not read those
- * files, because their other flags may claim the server's heap or ports.
+ * Runs a probe with the system properties from the server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The probe's JVM must not
+ * read those files itself, because their other flags may allocate a server-sized heap or bind the server's ports.
  */
 public final class OptionsFilesMain {
 
     private OptionsFilesMain() {}
 
-    /** Takes a main class and its arguments. {@code PADDOCK_JAVA_OPTIONS} holds the flags that name the files. */
+    /** The arguments are a main class and its arguments. {@code PADDOCK_JAVA_OPTIONS} holds the flags that name the files. */
     public static void main(String[] arguments) throws ReflectiveOperationException {
         List<String> flags = JvmArguments.splitQuoted(System.getenv().getOrDefault("PADDOCK_JAVA_OPTIONS", ""));
         Map<String, String> properties = new HashMap<>();

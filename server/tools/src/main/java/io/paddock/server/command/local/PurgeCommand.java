@@ -69,32 +69,35 @@ public final class PurgeCommand implements Subcommand, Aliased {
         return Exit.OK;
     }
 
-    /** ZooKeeper's script appends its arguments to the configured directories. {@code PurgeTxnLog} accepts them, or explains the mistake. */
+    /**
+     * Falls back to the behavior of ZooKeeper's script, which appends its arguments to the configured directories. {@code PurgeTxnLog} then
+     * accepts the arguments or prints an error.
+     */
     @Override
     public Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException {
         ServerProcess server = ServerProcess.of(terminal);
-        List<String> words = problem.getCommandLine().getParseResult().originalArgs().stream()
+        List<String> args = problem.getCommandLine().getParseResult().originalArgs().stream()
                 .skip(1)
                 .flatMap(PurgeCommand::split)
                 .collect(Collectors.toCollection(ArrayList::new));
-        PurgeMain purge = new PurgeMain(terminal.rawOut(), terminal.rawErr(), words.remove("--json"));
+        PurgeMain purge = new PurgeMain(terminal.rawOut(), terminal.rawErr(), args.remove("--json"));
         List<String> directories = List.of("" + server.dataLogDir(), "" + server.dataDir());
-        if (!words.isEmpty() && !words.get(0).startsWith("-") && takesDirectory(server)) {
-            if (ServerProcess.isSame(Path.of(words.get(0)), server.dataDir())) {
-                words.remove(0);
+        if (!args.isEmpty() && !args.get(0).startsWith("-") && takesDirectory(server)) {
+            if (ServerProcess.isSame(Path.of(args.get(0)), server.dataDir())) {
+                args.remove(0);
             } else {
                 directories = List.of("" + server.dataDir());
             }
         }
-        words.addAll(0, directories);
-        return purge.run(words.toArray(String[]::new)) == 0 ? Exit.OK : Exit.FAILED;
+        args.addAll(0, directories);
+        return purge.run(args.toArray(String[]::new)) == 0 ? Exit.OK : Exit.FAILED;
     }
 
     /** ZooKeeper's script does not quote its arguments, so it accepts {@code "-n 5"} and drops an empty argument. */
     private static Stream<String> split(String argument) {
         return !argument.isEmpty() && new File(argument).isDirectory()
                 ? Stream.of(argument)
-                : Arrays.stream(argument.split("[ \t\n]")).filter(word -> !word.isEmpty());
+                : Arrays.stream(argument.split("[ \t\n]")).filter(part -> !part.isEmpty());
     }
 
     /** If ZooKeeper's script finds no {@code dataLogDir}, it passes only one directory. Its first argument then names the snapshot directory. */

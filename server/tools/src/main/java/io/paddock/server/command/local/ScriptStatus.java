@@ -10,9 +10,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A server's state as {@code zkServer.sh status} prints it. The script quotes lines of the responses, which may be empty.
+ * A server's state as {@code zkServer.sh status} prints it. {@code srvr}, {@code peer} and {@code used} are the responses to these
+ * four-letter commands, and may be empty.
  *
- * @param failure null if a response arrived
+ * @param failure null if the server responded
  */
 public record ScriptStatus(ServerStatus server, String srvr, String peer, String used, IOException failure) {
 
@@ -41,7 +42,7 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
                 : FourLetterWord.ask(config.address(), port, command));
     }
 
-    /** Earlier Paddock releases may not know the command, and then send nothing. */
+    /** Returns an empty string on failure. Earlier Paddock releases may not support the command, and then send nothing. */
     private static String askOptional(ConfigQuery config, String command) {
         try {
             return ask(config, command);
@@ -50,14 +51,14 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
         }
     }
 
-    /** Returns the line that scripts read. */
+    /** Returns the result line that scripts parse. */
     public String result() {
         return server.isServing()
                 ? "Mode: " + server.mode().text()
                 : "Error contacting service. It is probably not running.";
     }
 
-    /** Returns what the server knows of its ensemble, or else why it is not serving. */
+    /** Returns the server's view of its ensemble, or the reason why it is not serving. */
     public List<String> details() {
         if (failure != null) {
             return List.of(failure.getMessage());
@@ -74,7 +75,10 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
         return lines(used, "(Tree|Watches|Heap|Disk|Out of)[ A-Za-z]*: .*");
     }
 
-    /** Scripts search the output for "leader", "follower" or "observer", and must find only the mode of this server. */
+    /**
+     * Returns the matching lines with role names reworded. Scripts search the output for "leader", "follower" or "observer", and must find
+     * only the mode of this server.
+     */
     private static List<String> lines(String text, String pattern) {
         return text.lines()
                 .filter(line -> line.matches(pattern))

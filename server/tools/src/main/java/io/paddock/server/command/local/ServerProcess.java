@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Finds and stops the process of a server on this machine. Process IDs are reused, above all after a reboot. So a process counts only if its
- * command line names this server's configuration or data.
+ * Finds and stops the process of a server on this machine. Process IDs are reused, especially after a reboot, so a process matches only if
+ * its command line names this server's configuration or data.
  *
  * @param defaultData the data directory of the built-in defaults
  * @param chosenPidFile the value of {@code ZOOPIDFILE}; may be empty
@@ -53,7 +53,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         return config.file() == null ? defaultData : config.dataLogDir();
     }
 
-    /** Also works without a {@code dataDir}, with which no server starts. */
+    /** Returns a file in the data directory. Does not throw if {@code dataDir} is unset, although no server can start without it. */
     Path dataFile(String name) {
         return config.file() == null
                 ? defaultData.resolve(name)
@@ -67,26 +67,26 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         return chosenPidFile.isEmpty() ? parent.resolve("zookeeper_server.pid") : Path.of(chosenPidFile);
     }
 
-    /** Returns the process of the PID file, if that is this server. */
+    /** Returns the process named in the PID file, if it is this server. */
     public Optional<ProcessHandle> find() {
         return process(firstLine(pidFile()));
     }
 
-    /** Also finds a server that runs in the foreground or under a service manager. */
+    /** Returns the process named in the lock file. This also finds a server that runs in the foreground or under a service manager. */
     Optional<ProcessHandle> lockHolder() {
         return process(firstLine(dataFile("version-2/paddock.lock")));
     }
 
-    /** Returns ZooKeeper's words for the result. Throws if the server is, or may be, still running. */
+    /** Stops the server, and returns the result as ZooKeeper's script prints it. Throws if the server is, or may be, still running. */
     String stop(Duration limit, Consumer<String> notes) throws IOException, InterruptedException {
         Path file = pidFile();
         Optional<ProcessHandle> process = find();
-        // Another user's process may be invisible, so only the server's user can tell that the file is stale.
-        boolean isOurs =
+        // Another user's process may be invisible, so only the server's user can conclude that the file is stale.
+        boolean hasAccess =
                 Files.isReadable(file) && (Files.isWritable(file) || Files.isWritable(file.resolveSibling(".")));
         if (process.isPresent()) {
             terminate(process.get(), limit);
-        } else if (!Files.notExists(file) && !isOurs) {
+        } else if (!Files.notExists(file) && !hasAccess) {
             throw new IOException("Permission denied: " + file
                     + ". The server may be running. Run the command as the server's user.");
         } else {
@@ -123,7 +123,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         }
     }
 
-    /** Java takes a zombie for alive, and in a container nobody may ever reap it. */
+    /** Treats a zombie as dead. Java reports a zombie as alive, and in a container it may never be reaped. */
     private static boolean isAlive(ProcessHandle process) {
         return !firstLine(Path.of("/proc/" + process.pid() + "/stat")).matches(".*\\) Z [^)]*") && process.isAlive();
     }
@@ -138,17 +138,17 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         Path proc = Path.of("/proc/" + process.pid());
         boolean hasProc = Files.isReadable(proc.resolve("cmdline"));
         // On Linux, ProcessHandle reads only the first 4 KB of a command line.
-        String[] words = hasProc
+        String[] args = hasProc
                 ? text(proc.resolve("cmdline")).split("\0", 0)
                 : process.info().arguments().orElse(null);
-        if (words == null) {
+        if (args == null) {
             return process.info().command().orElse("").contains("java") && (!Platform.WINDOWS || wasRecorded(process));
-        } else if (words.length < 2
-                || !words[words.length - 2].matches(".*(QuorumPeerMain|ZooKeeperServerMain)|--embedded")) {
+        } else if (args.length < 2
+                || !args[args.length - 2].matches(".*(QuorumPeerMain|ZooKeeperServerMain)|--embedded")) {
             return false;
         }
         Path base = hasProc ? proc.resolve("cwd") : Path.of("");
-        Path named = base.resolve(words[words.length - 1]);
+        Path named = base.resolve(args[args.length - 1]);
         if (!named.isAbsolute()) {
             return wasRecorded(process); // Without /proc, the working directory of the process is unknown.
         }
@@ -161,7 +161,10 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
         }
     }
 
-    /** Windows shows no arguments. A process with a reused ID has started after the server wrote that ID. FAT rounds file times to 2 s. */
+    /**
+     * Returns true if the PID or lock file names this process. Needed on Windows, which does not expose a process's arguments. A process
+     * with a reused ID would have started after the file was written. The check allows 2 s, because FAT rounds file times to 2 s.
+     */
     private boolean wasRecorded(ProcessHandle process) {
         long startMs = process.info().startInstant().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
         return Stream.of(pidFile(), dataFile("version-2/paddock.lock"))

@@ -38,7 +38,10 @@ public final class ServerScript {
 
     private ServerScript() {}
 
-    /** Takes the action, zoo.cfg, {@code ZOOPIDFILE}, the default data directory, whether zoo.cfg is the default, and {@code ZOO_STOP_WAIT}. */
+    /**
+     * The arguments are the action, zoo.cfg, {@code ZOOPIDFILE}, the default data directory, whether zoo.cfg is the default, and
+     * {@code ZOO_STOP_WAIT}.
+     */
     public static void main(String[] arguments) throws InterruptedException {
         ServerScript script = new ServerScript();
         try {
@@ -70,7 +73,7 @@ public final class ServerScript {
         return isServing;
     }
 
-    /** Does and prints what {@code zkServer.sh stop} does, and returns whether it has succeeded. */
+    /** Stops the server with the same output as {@code zkServer.sh stop}. Returns true on success. */
     static boolean printStop(ServerProcess server, boolean isDefault, String wait, Terminal terminal) {
         ServerScript script = new ServerScript();
         script.result = "FAILED";

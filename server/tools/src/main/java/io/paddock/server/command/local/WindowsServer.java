@@ -42,7 +42,7 @@ public final class WindowsServer {
         return terminal.environment().containsKey("PADDOCK_LAUNCHER");
     }
 
-    /** Runs {@code start}, {@code stop}, {@code restart} or {@code status}, and returns whether it has succeeded. */
+    /** Runs {@code start}, {@code stop}, {@code restart} or {@code status}. Returns true on success. */
     public boolean run(String action) throws IOException {
         return switch (action) {
             case "start" -> start();
@@ -93,7 +93,7 @@ public final class WindowsServer {
         }
     }
 
-    /** A process that inherits no stream gets a hidden console of its own. So it survives Ctrl+C, and the closing of this window. */
+    /** Redirects all streams, so that the server gets its own hidden console. It then survives Ctrl+C and the closing of this window. */
     private Process launch(Path report, Path errors) throws IOException {
         Process process = command("-D" + Main.START_REPORT + "=" + report, "-D" + StartErrors.PROPERTY + "=" + errors)
                 .redirectErrorStream(true)
@@ -109,7 +109,7 @@ public final class WindowsServer {
         return process;
     }
 
-    /** An interrupt does not end the wait, so that the rollback of a join knows the result. */
+    /** Waits uninterruptibly, because the rollback of a join needs to know whether the server started. */
     private boolean awaitStart(Process process, Path report, Path errors) throws IOException {
         long limitS =
                 ServerScript.waitLimit(settings.variable("ZOO_START_WAIT")).toSeconds();

@@ -21,7 +21,10 @@ public record WindowsSettings(Map<String, String> environment) {
 
     private static final Pattern FLAG = Pattern.compile("(?:[^\\s\"]++|\"[^\"]*+\"?)++");
 
-    /** Makes a modifiable copy with the variables that {@code bin/paddock} would export. The user's choices of a directory and a file may be empty. */
+    /**
+     * Returns a modifiable copy of the environment with the variables that {@code bin/paddock} would export. {@code directory} and
+     * {@code file} are empty if the user did not specify them.
+     */
     public static WindowsSettings choose(Map<String, String> environment, String directory, String file) {
         Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         variables.putAll(environment);
@@ -56,7 +59,7 @@ public record WindowsSettings(Map<String, String> environment) {
                 .toList();
     }
 
-    /** As with ZooKeeper's {@code zkServer.cmd}, Java chooses the default heap. */
+    /** Sets no default heap size. The JVM chooses one, as with ZooKeeper's {@code zkServer.cmd}. */
     List<String> serverFlags() {
         List<String> flags = new ArrayList<>();
         flags("ZK_SERVER_HEAP").forEach(megabytes -> flags.add("-Xmx" + megabytes + "m"));
@@ -65,7 +68,10 @@ public record WindowsSettings(Map<String, String> environment) {
         return flags;
     }
 
-    /** Returns the flag for the installed compiler commands, unless it could override a choice of the operator. {@code zkServer.sh} has the same rule. */
+    /**
+     * Returns the flag for the installed JIT compiler commands, unless it could override the operator's own flags. {@code zkServer.sh} has
+     * the same rule.
+     */
     List<String> compilerFlags() {
         Path file = Path.of(variable("ZOO_LIB_DIR"), "compiler-commands.txt");
         String choice = "-XX:(CompileCommandFile=|CompileCommand=[Ii]nline|Flags=).*";
@@ -84,7 +90,7 @@ public record WindowsSettings(Map<String, String> environment) {
         return installed("conf/zoo.cfg").equals(config);
     }
 
-    /** Remembers that this installation has run with the file, for {@link #checkDefaults}. */
+    /** Records that this installation has run with this configuration file, for {@link #checkDefaults}. */
     public void recordConfiguration(Path config) {
         String line = config.toAbsolutePath().toString();
         try {
@@ -92,11 +98,11 @@ public record WindowsSettings(Map<String, String> environment) {
                 Files.writeString(recordFile(), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
         } catch (IOException readOnlyInstallation) {
-            // The server must start all the same.
+            // A read-only installation must not prevent the start.
         }
     }
 
-    /** Throws if the built-in defaults would take the place of a configured server, whose clients would then get an empty tree. */
+    /** Throws if a server with the built-in defaults would replace a configured server, whose clients would then see an empty tree. */
     public void checkDefaults() throws IOException {
         if (!variable("PADDOCK_CONFIG").isEmpty()) {
             return;
@@ -111,7 +117,10 @@ public record WindowsSettings(Map<String, String> environment) {
         }
     }
 
-    /** A standalone server on another port is independent of a server that has already run with the defaults. */
+    /**
+     * Returns false only if the defaults already have data, and the configuration describes an independent standalone server on another
+     * port.
+     */
     private boolean replacesDefaults(String config) throws IOException {
         if (!Files.isDirectory(installed("data/version-2")) || !new File(config).isFile()) {
             return true;

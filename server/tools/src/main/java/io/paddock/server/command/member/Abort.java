@@ -3,29 +3,29 @@ package io.paddock.server.command.member;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Interrupts the thread that has created it, for a timer, a signal or the exit of a process. Thread-safe. */
+/** Interrupts the thread that created it when a timer expires, a signal arrives or a process exits. Thread-safe. */
 final class Abort {
 
     private final Thread owner = Thread.currentThread();
     private String reason;
     private boolean ended;
 
-    synchronized void now(String why) {
+    synchronized void now(String message) {
         if (!ended) {
-            reason = why;
+            reason = message;
             owner.interrupt();
         }
     }
 
-    void on(CompletableFuture<?> event, String why) {
-        var unused = event.thenRun(() -> now(why));
+    void on(CompletableFuture<?> event, String message) {
+        var unused = event.thenRun(() -> now(message));
     }
 
-    void after(long seconds, String why) {
-        on(new CompletableFuture<Void>().completeOnTimeout(null, seconds, TimeUnit.SECONDS), why);
+    void after(long seconds, String message) {
+        on(new CompletableFuture<Void>().completeOnTimeout(null, seconds, TimeUnit.SECONDS), message);
     }
 
-    /** Clears the owner's interrupt, and ignores later aborts. Returns the reason of an earlier abort, or null. */
+    /** Clears the owner's interrupt flag and ignores later aborts. Returns the reason for an earlier abort, or null. */
     synchronized String end() {
         ended = true;
         Thread.interrupted();

@@ -30,16 +30,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes the files of a new server, starts it as an unlisted observer, and makes it a member once it has the data. Owned by the main thread, which
- * also rolls back a join that fails or gets a signal. A shutdown hook keeps the JVM alive until then.
+ * Writes the files of a new server, starts it as an unlisted observer, and makes it a member once it has the data. Owned by the main
+ * thread, which also rolls back the join after a failure or a signal. A shutdown hook keeps the JVM alive until the rollback is done.
  *
- * <p>With TLS or SASL, members give their data only to a host in their list. A <em>placeholder</em> puts the host there: an observer that never runs.
- * It has another ID than the server, because a listed observer acknowledges nothing, and so could not become the second voter.
+ * <p>With TLS or SASL, members send data only to hosts in their member list. The join therefore adds a <em>placeholder</em>: an observer on
+ * the new host that never runs. The placeholder's ID differs from the new server's, because a listed observer does not acknowledge
+ * proposals and so could not become the second voter.
  */
 @Command(name = "join", header = "Start this server, and add it to an ensemble", exitCodeOnInvalidInput = 1)
 final class Join extends MemberStep {
 
-    /** The IDs of placeholders count down from here, out of the way of other servers that join meanwhile. */
+    /** Placeholder IDs count down from here, to avoid the IDs of other servers that join at the same time. */
     private static final long FIRST_PLACEHOLDER = 254;
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -140,7 +141,7 @@ final class Join extends MemberStep {
             abort.on(server.exit(), "the new server exited during the join. Its log says why");
         }
         awaitData();
-        // The others know who may change the members; the configuration of the new server need not say it.
+        // Reconfigure through an existing member: the new server's configuration may not define the super user.
         try (MemberSession session = open()) {
             addMember(session);
         }
@@ -153,7 +154,7 @@ final class Join extends MemberStep {
         return MemberSession.open(servers, server.settings, server.terminal);
     }
 
-    /** Nothing is written before it is certain that the server may join. */
+    /** Writes the server's files, but only after all checks have shown that the server may join. */
     private void prepare(MemberSession session) throws IOException, InterruptedException {
         String why = session.whyNotServed();
         if (why != null) {
@@ -188,26 +189,27 @@ final class Join extends MemberStep {
         boolean isListed = MemberLines.isSamePlace(former, self);
         file.check(id);
         if (former != null) {
-            move(former, as(id, false, members), session);
+            move(former, entryFor(id, false, members), session);
         }
-        List<Long> ofLastTry = placeholders(members);
+        List<Long> leftoverPlaceholders = placeholders(members);
         List<Peer> others = members.peers().stream()
-                .filter(peer -> peer.sid() != id && !ofLastTry.contains(peer.sid()))
+                .filter(peer -> peer.sid() != id && !leftoverPlaceholders.contains(peer.sid()))
                 .toList();
         rollback = isListed ? null : new JoinRollback(file);
-        // Members resend the election messages that they had queued for a lost server, with an old configuration.
-        // This version is too high for those, and low enough for the server to adopt the current configuration.
+        // Members resend the election messages that they queued for a lost server, which carry an old configuration.
+        // This version is high enough to ignore those, and low enough for the server to adopt the current
+        // configuration.
         file.write(self, others, session.members().version() - 1, superUser);
         for (String key : superUser.keySet()) {
             server.print("Added " + key + " to the configuration, for the user of this join");
         }
-        if (file.provesItsHost() && !isListed && ofLastTry.isEmpty()) {
-            session.change(List.of(as(freePlaceholder(members, id), false, members)), List.of());
+        if (file.provesItsHost() && !isListed && leftoverPlaceholders.isEmpty()) {
+            session.change(List.of(entryFor(freePlaceholder(members, id), false, members)), List.of());
         }
         server.print("Server " + id + " joins " + others.stream().map(Peer::sid).toList());
     }
 
-    /** Each server checks only its own clients, so one server without a policy would open the whole tree. */
+    /** Each server checks only its own clients, so one server without a policy would expose the whole tree. */
     private void requirePolicyIfEnforced() throws IOException {
         if (file.setting(Keys.ACCESS_POLICY.name(), server.variable("PADDOCK_SERVER_FLAGS")) != null) {
             return;
@@ -221,7 +223,7 @@ final class Join extends MemberStep {
         }
     }
 
-    /** A server without the secret would turn the owners of protected sessions away, and admit anyone with a computed password. */
+    /** Without the secret, this server would reject the clients of protected sessions, and accept anyone who computes a session password. */
     private void requireSessionSecretIfUsed() throws IOException {
         if (file.setting(Keys.SESSION_SECRET.name(), server.variable("PADDOCK_SERVER_FLAGS")) != null) {
             return;
@@ -236,7 +238,10 @@ final class Join extends MemberStep {
         }
     }
 
-    /** The ensemble forgets the old place first: the server would take it over from the others, and listen there. */
+    /**
+     * Updates or removes an existing entry for this ID. An entry with another address is removed first, because the new server would
+     * otherwise adopt that address from the other members and listen on it.
+     */
     private void move(Peer former, Peer wanted, MemberSession session) throws IOException, InterruptedException {
         if (MemberLines.isSamePlace(former, wanted)) {
             Peer corrected = MemberLines.corrected(former, wanted);
@@ -256,7 +261,8 @@ final class Join extends MemberStep {
     private void awaitData() throws IOException, InterruptedException {
         LocalConfig config = LocalConfig.read(server.config);
         String address = config.clientAddress().toString();
-        // This session sends no request. Neither the certificate nor Kerberos needs to know the local address.
+        // This session sends no requests, so skip host name verification and SASL. Neither the certificate nor Kerberos
+        // then needs to cover the local address.
         ClientSettings settings = server.settings
                 .forPort(config.values().isSecure())
                 .with("zookeeper.ssl.hostnameVerification", false)
@@ -266,10 +272,10 @@ final class Join extends MemberStep {
                 waitedS += PROGRESS_INTERVAL.toSeconds();
                 server.print("Synchronizing with the leader, " + waitedS + " s so far");
             }
-            // Another server may still have the port. A session ID begins with the lowest byte of its server's ID.
-            long answers = session.client().session().orElseThrow().id() >>> 56;
-            if (answers != (self.sid() & 0xff)) {
-                throw new IOException("server " + answers + " answers at " + address + ", and not server " + self.sid()
+            // Another server may still own the port. A session ID begins with the lowest byte of its server's ID.
+            long respondingId = session.client().session().orElseThrow().id() >>> 56;
+            if (respondingId != (self.sid() & 0xff)) {
+                throw new IOException("server " + respondingId + " answers at " + address + ", and not server " + self.sid()
                         + ". Stop it, or choose another clientPort, and try again");
             }
         }
@@ -281,7 +287,7 @@ final class Join extends MemberStep {
         JoinRollback suspended = rollback;
         rollback = null;
         try {
-            session.change(List.of(as(self.sid(), !observer, members)), placeholders(members));
+            session.change(List.of(entryFor(self.sid(), !observer, members)), placeholders(members));
         } catch (MemberSession.NotChanged e) {
             rollback = suspended;
             throw e;
@@ -346,8 +352,8 @@ final class Join extends MemberStep {
         }
     }
 
-    /** Returns this server's line for the ensemble, with that ID and role. */
-    private Peer as(long id, boolean voter, Ensemble members) {
+    /** Returns this server's entry for the member list, with the given ID and role. */
+    private Peer entryFor(long id, boolean voter, Ensemble members) {
         Peer peer = new Peer(id, self.addresses(), voter, self.client(), self.secureClient());
         return MemberLines.published(peer, members.peers());
     }

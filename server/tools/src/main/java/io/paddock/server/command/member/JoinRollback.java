@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The files of a server before a join. Immutable. */
+/** Saves a server's files before a join, so that they can be restored. Immutable. */
 final class JoinRollback {
 
     private static final String PERMISSIONS = Platform.WINDOWS ? "acl:acl" : "posix:permissions";
@@ -45,7 +45,8 @@ final class JoinRollback {
                 PrivateFiles.createFile(file);
             }
             new FileChanges().put(file, contents.get(file)).write();
-            // Only now: until its text is restored, the file may hold the super user's password hash.
+            // Restore permissions last: until its content is restored, the file may hold the super user's password
+            // hash.
             if (!modes.get(file).equals(Files.getAttribute(file, PERMISSIONS))) {
                 Files.setAttribute(file, PERMISSIONS, modes.get(file));
             }

@@ -32,7 +32,7 @@ final class Leave extends MemberStep {
                 Boolean.parseBoolean(file.setting("client.portUnification", server.variable("PADDOCK_SERVER_FLAGS")));
         boolean tls =
                 self.client() == null || (server.settings.wantsTls() && (self.secureClient() != null || isUnified));
-        // The server's certificate need not name localhost.
+        // The server's certificate may not include localhost.
         ClientSettings settings = server.settings.forPort(tls).with("zookeeper.ssl.hostnameVerification", false);
         ClientAddress port = tls && self.secureClient() != null ? self.secureClient() : self.client();
         Server address =

@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 
-/** The server of this machine. Its configuration is read again for each question, because the commands rewrite it. Used by the main thread. */
+/** The server on this machine. Its configuration is read again on every call, because the commands rewrite it. Used by the main thread. */
 class LocalServer {
 
     final Terminal terminal;
     final ClientSettings settings;
 
-    /** May not exist yet. */
+    /** The configuration file, which may not exist yet. */
     final Path config;
 
     LocalServer(Terminal terminal, ClientSettings settings) {
@@ -40,7 +40,7 @@ class LocalServer {
         return ServerFile.read(config, Path.of(variable("ZOOKEEPER_PREFIX"), "data"));
     }
 
-    /** Prints at once, because the scripts write to the same stream. */
+    /** Prints and flushes immediately, because the scripts write to the same stream. */
     void print(String text) {
         try {
             text.lines().forEach(terminal::println);
@@ -63,7 +63,10 @@ class LocalServer {
         String name = Files.exists(config) ? config.toString() : "";
         return ServerProcess.of(LocalConfig.read(name), terminal.environment());
     }
-    /** Also finds a server without a PID file, as a service manager or {@code start-foreground} runs it. */
+    /**
+     * Returns true if a server responds on the client port. This also finds a server without a PID file, run by a service manager or
+     * {@code start-foreground}.
+     */
     boolean responds() throws IOException {
         LocalConfig local = LocalConfig.read(config);
         Status status = settings.forPort(local.values().isSecure()).probe().statusOf(local.clientAddress());
@@ -78,7 +81,7 @@ class LocalServer {
             }
             return new WindowsServer(terminal, LocalConfig.read(config)).run(action) ? Exit.OK : Exit.FAILED;
         }
-        // Only a join uses start. Its rollback may remove the configuration, so it is recorded later.
+        // Only a join runs "start". It records the configuration later, because a rollback may remove the file.
         Map<String, String> variables =
                 action.equals("start") ? Map.of("PADDOCK_SKIP_CONFIG_RECORD", "true") : Map.of();
         return await(variables, variable("ZOOBINDIR") + "/zkServer.sh", action, config.toString());
@@ -94,7 +97,7 @@ class LocalServer {
                 : bash("trap '' INT TERM HUP; exec \"$0/zkServer.sh\" stop \"$1\"");
     }
 
-    /** From then on the installation refuses to run with the built-in defaults. */
+    /** Records that this installation has a configuration file. It then refuses to run with the built-in defaults. */
     void recordConfiguration() throws IOException {
         if (WindowsServer.isUsed(terminal)) {
             new WindowsSettings(terminal.environment()).recordConfiguration(config);
@@ -107,7 +110,7 @@ class LocalServer {
         return await(Map.of(), "bash", "-c", commands, variable("ZOOBINDIR"), config.toString());
     }
 
-    /** An interrupt does not end the wait: a rollback needs the PID file that a start writes. */
+    /** Runs the command and waits uninterruptibly, because a rollback needs the PID file that a start writes. */
     private static Exit await(Map<String, String> variables, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         ServerProcess.restoreEnvironment(builder.environment());

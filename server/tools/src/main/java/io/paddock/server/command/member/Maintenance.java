@@ -32,7 +32,7 @@ enum Maintenance {
         return parameter != null;
     }
 
-    /** The number may be null. */
+    /** Sends the command and prints the result. {@code number} may be null. */
     void run(AdminClient admin, Object number, boolean json, Terminal terminal) throws IOException {
         Map<String, Object> response =
                 admin.post(command, number == null ? Map.of() : Map.of(parameter, number.toString()));
@@ -53,7 +53,10 @@ enum Maintenance {
                 });
     }
 
-    /** Finds the local server's AdminServer in its configuration and its flags, which works without its client port and for earlier releases. */
+    /**
+     * Locates the local AdminServer from the configuration and the JVM flags. This needs no client port, and also works for earlier
+     * releases.
+     */
     static AdminClient localAdmin(LocalConfig config, ClientSettings settings, Terminal terminal)
             throws IOException, InterruptedException {
         String flags = terminal.environment().getOrDefault("PADDOCK_SERVER_FLAGS", "");

@@ -148,7 +148,7 @@ public final class MemberCommand implements Aliased {
         }
     }
 
-    /** The script's spelling of {@link MaintenanceCommand}. */
+    /** The {@link MaintenanceCommand}s in the syntax of {@code zkMember.sh}. */
     @Command(
             name = "transfer",
             aliases = {"drain", "undrain", "shed"},
@@ -166,9 +166,9 @@ public final class MemberCommand implements Aliased {
 
         @Override
         Exit run(LocalServer server) throws IOException, InterruptedException {
-            List<String> words = spec.root().commandLine().getParseResult().originalArgs();
+            List<String> args = spec.root().commandLine().getParseResult().originalArgs();
             String name =
-                    words.stream().filter(spec.names()::contains).findFirst().orElseThrow();
+                    args.stream().filter(spec.names()::contains).findFirst().orElseThrow();
             Maintenance command = Maintenance.valueOf(name.toUpperCase(Locale.ROOT));
             if (url != null && !url.matches("https?://[^?#]+")) {
                 throw new UsageError("--url needs a URL such as http://zk1.example.com:8080/commands");

@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 /**
  * The credentials with which {@code zkMember.sh} changes an ensemble.
  *
- * <p>Each server knows the super user from its own configuration, and no server reveals that setting. So a new server gets the
- * setting from the credentials of the join, and only if the ensemble confirms that these credentials are a super user's.
+ * <p>Each server reads the super user from its own configuration, and no server reveals that setting. A new server's setting is therefore
+ * derived from the credentials of the join, and only if the ensemble confirms that they belong to a super user.
  */
 final class MemberCredentials {
 
@@ -25,7 +25,7 @@ final class MemberCredentials {
     private static final Map<String, String> SUPER_USER_KEYS =
             Map.of("sasl", "superUser", "x509", "X509AuthenticationProvider.superUser");
 
-    /** Null without {@code ZOO_AUTH}. */
+    /** Null if {@code ZOO_AUTH} is not set. */
     private final String scheme;
 
     private final String secret;
@@ -43,7 +43,10 @@ final class MemberCredentials {
         }
     }
 
-    /** Checks the permission that reconfig needs, without a change: servers check the ACL before the version, which never matches. */
+    /**
+     * Checks the permission for reconfig without changing anything. Servers check the ACL before the version, and this version never
+     * matches.
+     */
     static void requireReconfigPermission(MemberSession session) throws IOException, InterruptedException {
         try {
             session.retrying(server -> server.setData("/zookeeper/config", new byte[0], Integer.MAX_VALUE));
@@ -63,11 +66,11 @@ final class MemberCredentials {
     }
 
     /**
-     * Returns the setting that makes the same user a super user on the new server. The map is empty if the user is no super user,
-     * if it is unclear which identity is, or if the new server has that setting already.
+     * Returns the setting that makes the same user a super user on the new server. The map is empty if the user is not a super user, if it
+     * is unclear which identity is the super user, or if the new server already has that setting.
      *
      * @param before the session's identities before {@link #authenticate}
-     * @param after its identities afterwards
+     * @param after the session's identities afterwards
      * @param configured returns a setting of the new server, or null
      */
     Map<String, String> superUserSetting(List<AuthId> before, List<AuthId> after, UnaryOperator<String> configured)

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Collection;
 
-/** Writes and compares {@code server.N} lines. A server's place is where other servers connect to it. */
+/** Writes and compares {@code server.N} lines. In method names, "place" means a server's host, quorum port and election port. */
 final class MemberLines {
 
     private static final int CONNECT_TIMEOUT_MS = 5_000;
@@ -26,24 +26,27 @@ final class MemberLines {
         return known != null && place(known).equals(place(other));
     }
 
-    /** ZooKeeper 3.9 refuses a line with a TLS port. So that port appears only if it is the only one, or another line has one. */
+    /**
+     * Returns the entry to publish. ZooKeeper 3.9 rejects a line with a TLS port, so that port is included only if it is the server's only
+     * client port, or if another line already has a TLS port.
+     */
     static Peer published(Peer self, Collection<Peer> members) {
         boolean withTls = self.client() == null || members.stream().anyMatch(peer -> peer.secureClient() != null);
         return withTls ? self : new Peer(self.sid(), self.addresses(), self.voter(), self.client());
     }
 
-    /** Returns the known line with the wanted client ports; null if it has those already, or has none. */
+    /** Returns {@code known} with the client ports of {@code wanted}. Returns null if it already has those ports, or has no client port. */
     static Peer corrected(Peer known, Peer wanted) {
         Peer changed = new Peer(known.sid(), known.addresses(), known.voter(), wanted.client(), wanted.secureClient());
         return changed.equals(known) || (known.client() == null && known.secureClient() == null) ? null : changed;
     }
 
-    /** Every member keeps its election port open. */
+    /** Probes the election port, which every running member keeps open. */
     static boolean isAlive(Peer peer) {
         return peer.addresses().stream().anyMatch(at -> ownAddressTowards(at.host(), at.electionPort()) != null);
     }
 
-    /** Returns null if nothing accepts a connection there. */
+    /** Connects to the host and port, and returns the local address of the connection. Returns null if the connection fails. */
     static String ownAddressTowards(String host, int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MS);

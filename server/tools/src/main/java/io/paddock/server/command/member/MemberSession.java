@@ -23,7 +23,7 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
 
     static final Duration REACHED_WITHIN = Duration.ofSeconds(20);
 
-    /** A member that has just come may not have caught up when the leader looks. */
+    /** How long to retry a change. A new member may not have caught up yet when the leader checks for a quorum. */
     private static final Duration CAUGHT_UP_WITHIN = Duration.ofMinutes(1);
 
     /** The ensemble has refused a change, and no earlier attempt can have succeeded. */
@@ -39,7 +39,7 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
         T send(BlockingClient server) throws InterruptedException;
     }
 
-    /** The timeouts outlast the election that a change may cause. */
+    /** Opens a session whose timeouts are long enough for the election that a change may cause. */
     static MemberSession open(ClientBuilder builder, ClientSettings settings) {
         return new MemberSession(
                 builder.sessionTimeout(Duration.ofSeconds(30))
@@ -48,7 +48,10 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
                 settings.hasPassword());
     }
 
-    /** Uses TLS and SASL, but not {@code ZOO_AUTH}. A JAAS file may be meant for other programs, so a refused SASL authentication is left out. */
+    /**
+     * Opens a session with TLS and SASL, but without {@code ZOO_AUTH}. If SASL authentication fails, continues without it, because the JAAS
+     * file may be meant for other programs.
+     */
     static MemberSession open(String servers, ClientSettings settings, Terminal terminal)
             throws IOException, InterruptedException {
         String warning = "Continuing without SASL authentication at " + servers + ": ";
@@ -65,7 +68,7 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
         return open(servers, settings.with("zookeeper.sasl.client", false), terminal);
     }
 
-    /** Waits for the session. Returns why there is none, as a clause, or null. */
+    /** Waits for the session. Returns null once it is established, or else the reason as a clause for an error message. */
     String whyNotServed() throws InterruptedException {
         try {
             client.blocking().exists("/");
@@ -101,7 +104,10 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
                 leaving.stream().map(String::valueOf).toList()));
     }
 
-    /** The caller must check the result of a change with a version, because a repeated attempt cannot tell who has raised the version. */
+    /**
+     * Applies the change, with retries. If the change has an expected version, the caller must verify the result: after a retry, it is
+     * unknown whether this client or another one raised the version.
+     */
     void change(Reconfiguration change) throws IOException, InterruptedException {
         BlockingClient server = client.blocking();
         long endNanos = System.nanoTime() + CAUGHT_UP_WITHIN.toNanos();
@@ -112,17 +118,17 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
                 return;
             } catch (MayHaveHappenedException lost) {
                 mayHaveChanged = true;
-                server.awaitConnected(REACHED_WITHIN); // Once more does no harm: the members are then what they are.
+                server.awaitConnected(REACHED_WITHIN); // Repeating the change is safe: it is idempotent.
             } catch (RefusedException e) {
                 if (mayHaveChanged && e.is(ErrorCode.BAD_VERSION)) {
                     return;
                 }
-                boolean late = e.is(ErrorCode.NEW_CONFIG_NO_QUORUM) || e.is(ErrorCode.RECONFIG_IN_PROGRESS);
-                if (!late || System.nanoTime() - endNanos > 0) {
+                boolean isTransient = e.is(ErrorCode.NEW_CONFIG_NO_QUORUM) || e.is(ErrorCode.RECONFIG_IN_PROGRESS);
+                if (!isTransient || System.nanoTime() - endNanos > 0) {
                     String reason = reasonOf(e, server, change);
                     throw mayHaveChanged ? new IOException(reason, e) : new NotChanged(reason, e);
                 }
-                configuration(); // At its pace.
+                configuration(); // This round trip to the server paces the retries.
             }
         }
     }

@@ -27,19 +27,19 @@ final class PlaceOptions {
 
     /** Returns the quorum port and the election port. */
     int[] ports() {
-        String[] words = ports.split(":", -1);
-        for (String word : words) {
-            long port = StatusParser.number(word);
-            if (words.length == 2 && port == ServerStatus.UNKNOWN) {
-                throw new UsageError("--ports needs a number instead of \"" + word + "\"");
-            } else if (words.length != 2 || port < 1 || port > 65_535) {
+        String[] parts = ports.split(":", -1);
+        for (String part : parts) {
+            long port = StatusParser.number(part);
+            if (parts.length == 2 && port == ServerStatus.UNKNOWN) {
+                throw new UsageError("--ports needs a number instead of \"" + part + "\"");
+            } else if (parts.length != 2 || port < 1 || port > 65_535) {
                 throw new UsageError("--ports needs a quorum port and an election port, such as 2888:3888");
             }
         }
-        return Stream.of(words).mapToInt(Integer::parseInt).toArray();
+        return Stream.of(parts).mapToInt(Integer::parseInt).toArray();
     }
 
-    /** @param ensemble client ports of the members; empty for the first member */
+    /** @param ensemble the client addresses of the members; empty for the first member */
     List<Peer.Address> addresses(List<Server> ensemble) throws IOException {
         int[] numbers = ports();
         if (host != null && new InetSocketAddress(host, 0).isUnresolved()) {
@@ -66,7 +66,7 @@ final class PlaceOptions {
         return own.getHostName();
     }
 
-    /** The list may name the lost server that this one replaces. */
+    /** Tries each server in turn, because the list may include the lost server that the new one replaces. */
     private static String ownAddress(List<Server> ensemble) throws IOException {
         for (Server server : ensemble) {
             String own = MemberLines.ownAddressTowards(server.host(), server.port());

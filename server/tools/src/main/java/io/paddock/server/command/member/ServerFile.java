@@ -42,11 +42,11 @@ import java.util.stream.Stream;
  */
 record ServerFile(Path file, Path defaultData, String text, Properties values) {
 
-    private static final String EVERYWHERE = "0.0.0.0";
+    private static final String WILDCARD_ADDRESS = "0.0.0.0";
     private static final Set<String> REPLACED = Set.of("dynamicConfigFile", "peerType", "reconfigEnabled");
     private static final Map<String, String> NEEDED = Map.of("tickTime", "2000", "initLimit", "10", "syncLimit", "5");
 
-    /** @param defaultData for a file that does not exist, or does not say it */
+    /** @param defaultData the data directory to use if the file does not exist or has no {@code dataDir} */
     static ServerFile read(Path file, Path defaultData) throws IOException {
         String text = Files.exists(file) ? TextFile.read(file, StandardCharsets.ISO_8859_1) : "";
         Properties values = new Properties();
@@ -58,7 +58,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         return new ServerFile(file.toAbsolutePath(), defaultData, text, values);
     }
 
-    /** Null if the file does not say it. */
+    /** Returns null if the file does not set the key. */
     private String value(String key) {
         String value = values.getProperty(key);
         return value == null ? null : value.strip();
@@ -80,7 +80,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         return new ConfigQuery(text).isMember();
     }
 
-    /** Whether this server shows the others a certificate, or logs in to them. */
+    /** Returns true if this server authenticates to the other members, with a TLS certificate or SASL. */
     boolean provesItsHost() {
         return Boolean.parseBoolean(value("sslQuorum"))
                 || Boolean.parseBoolean(value("quorum.auth.learnerRequireSasl"));
@@ -92,9 +92,10 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     }
 
     /**
-     * Returns the server with its client ports: those of the keys and of its own line, or else those that the ensemble knows.
+     * Returns {@code self} with its client ports. They come from the configuration keys and the server's own line, or else from
+     * {@code known}.
      *
-     * @param known null if the ensemble does not list this server
+     * @param known the ensemble's entry for this server; null if the ensemble does not list it
      */
     Peer withClients(Peer self, Peer known) throws IOException {
         Peer own = Objects.requireNonNullElse(ownLine(), self);
@@ -104,11 +105,11 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
             plain = known.client();
             secure = known.secureClient();
         }
-        plain = plain == null && secure == null ? new ClientAddress(EVERYWHERE, ConnectString.DEFAULT_PORT) : plain;
+        plain = plain == null && secure == null ? new ClientAddress(WILDCARD_ADDRESS, ConnectString.DEFAULT_PORT) : plain;
         return new Peer(self.sid(), self.addresses(), self.voter(), plain, secure);
     }
 
-    /** The address in a line counts where the keys have only the port. */
+    /** If the keys set only the port, the host comes from a {@code server.N} line with the same port. */
     private ClientAddress address(String portKey, ClientAddress inLine) throws IOException {
         if (value(portKey) == null) {
             return inLine;
@@ -117,7 +118,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         if (port < 1 || port > 65_535) {
             throw new IOException(file + " has " + portKey + "=" + value(portKey) + ". Set a port from 1 to 65535");
         }
-        String otherwise = inLine != null && inLine.port() == port ? inLine.host() : EVERYWHERE;
+        String otherwise = inLine != null && inLine.port() == port ? inLine.host() : WILDCARD_ADDRESS;
         String host = Objects.requireNonNullElse(value(portKey + "Address"), otherwise);
         return new ClientAddress(host.replaceAll("[\\[\\]]", ""), (int) port);
     }
@@ -132,14 +133,14 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         return StatusParser.membership(new ConfigQuery(text).memberLines().replaceAll("[ \t]", ""));
     }
 
-    /** Whether this server has belonged to that ensemble, or was about to. */
+    /** Returns true if the configuration shares a member with that ensemble, so this server belonged to it or was about to join it. */
     boolean knows(Ensemble ensemble) {
         Ensemble own = members();
         return own != null
                 && own.peers().stream().anyMatch(peer -> MemberLines.isSamePlace(ensemble.peer(peer.sid()), peer));
     }
 
-    /** The number of the server; null if it has none. */
+    /** Returns the server ID from {@code myid}, or null if that file does not exist. */
     Long id() throws IOException {
         Path file = data().resolve("myid");
         if (!Files.exists(file)) {
@@ -153,7 +154,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         }
     }
 
-    /** Where there is a snapshot or a log; null if there is none. */
+    /** Returns a directory that already contains a snapshot or a log, or null if there is none. */
     Path dataOfAnother() throws IOException {
         return dataFiles().stream()
                 .filter(path -> path.getFileName().toString().matches("(log|snapshot)\\..*"))
@@ -171,7 +172,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         return List.copyOf(files);
     }
 
-    /** Returns the existing files that a join, or the server after it, may write. */
+    /** Returns the existing files that a join, or the server afterwards, may overwrite. */
     List<Path> configFiles() throws IOException {
         Path stem = companion("");
         String names =
@@ -187,7 +188,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         return MemberFiles.companion(file, data(), suffix);
     }
 
-    /** Throws unless {@link #write}, and the server after it, can write their files. Changes nothing. */
+    /** Throws unless {@link #write} and then the server can write their files. Changes nothing. */
     void check(long id) throws IOException {
         FileChecks.requireReplaceable(file);
         FileChecks.requireReplaceable(companion(".dynamic"));
@@ -212,20 +213,20 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     }
 
     /**
-     * Writes the members, the number of this server, and what a member needs besides.
+     * Writes the member list, this server's ID, and the other settings that a member needs.
      *
-     * @param version of this configuration; the server adopts any configuration with a higher version that it receives
+     * @param version the version of this configuration; the server adopts any configuration with a higher version that it receives
      * @param superUser settings that other users of this machine must not read
      */
     void write(Peer self, Collection<Peer> others, long version, Map<String, String> superUser) throws IOException {
         List<Peer> members = new ArrayList<>(others);
         members.add(MemberLines.published(self, others));
         members.sort(Comparator.comparingLong(Peer::sid));
-        // With one voter a server thinks that it is alone, unless it is told.
-        boolean one = members.stream().filter(Peer::voter).count() == 1;
+        // With a single voter, the server would run standalone unless standaloneEnabled is false.
+        boolean hasOneVoter = members.stream().filter(Peer::voter).count() == 1;
         String kept = PropertyLines.without(
                 text,
-                key -> Keys.isMemberKey(key) || REPLACED.contains(key) || (one && key.equals("standaloneEnabled")));
+                key -> Keys.isMemberKey(key) || REPLACED.contains(key) || (hasOneVoter && key.equals("standaloneEnabled")));
         List<String> all = new ArrayList<>(kept.lines().toList());
         if (value("dataDir") == null) {
             all.add("dataDir=" + TextFile.propertyValue(defaultData.toString()));
@@ -240,7 +241,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         });
         superUser.forEach((key, value) -> all.add(key + "=" + TextFile.propertyValue(value)));
         Path dynamic = companion(".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
-        if (one) {
+        if (hasOneVoter) {
             all.add("standaloneEnabled=false");
         }
         all.add("reconfigEnabled=true");
@@ -264,13 +265,13 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     private static void addKeys(Map<String, String> keys, String portKey, ClientAddress address) {
         if (address != null) {
             keys.put(portKey, Integer.toString(address.port()));
-            if (!address.host().equals(EVERYWHERE)) {
+            if (!address.host().equals(WILDCARD_ADDRESS)) {
                 keys.put(portKey + "Address", address.host());
             }
         }
     }
 
-    /** A file that is already hidden from other users keeps its mode: its group may be the server's. */
+    /** Hides the file from other users. A file that is not world-readable keeps its mode, because the server may read it through its group. */
     private void makePrivate() throws IOException {
         if (!Files.exists(file)) {
             PrivateFiles.createFile(file);

@@ -92,7 +92,7 @@ final class Switch implements Subcommand {
         }
     }
 
-    /** Returns null if there is none, and throws if waiting will not help. */
+    /** Returns the reason to keep waiting, or null if the servers are ready. Throws if waiting will not help. */
     private static String obstacle(Members members, Ensemble expected, List<Long> needed)
             throws IOException, InterruptedException {
         List<Member> chosen = members.list().stream()

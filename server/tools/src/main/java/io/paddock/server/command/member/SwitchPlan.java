@@ -12,8 +12,9 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * The reconfigurations that move the votes. A quorum of the new voters must acknowledge the change, and observers acknowledge nothing. So they first
- * become voters with weight 0. That step changes no quorum, and an interruption after it costs no availability.
+ * The reconfigurations that change the set of voters. A quorum of the new voters must acknowledge the change, but observers do not
+ * acknowledge proposals. The observers therefore first become voters with weight 0. That step changes no quorum, so an interruption after
+ * it does not affect availability.
  */
 record SwitchPlan(Ensemble current, Ensemble target) {
 

@@ -1,4 +1,5 @@
 /**
- * The commands of {@code zkMember.sh}, under both their names: changes of the membership, and moves of the leadership and the clients.
+ * {@code paddock member}, the maintenance commands and their alias {@code zkMember.sh}. They change the membership, transfer leadership and
+ * move clients to other servers.
  */
 package io.paddock.server.command.member;

@@ -44,7 +44,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options and the output of {@code paddock recover}. Used by the main thread. */
+/** {@code paddock recover}: validates the options, prints the plan and applies it. Used by the main thread. */
 @Command(
         name = "recover",
         header = "Continue with this server's data after a lost quorum",
@@ -210,7 +210,7 @@ public final class RecoverCommand implements Subcommand {
         }
     }
 
-    /** Adds and removes servers as the options say, and returns the IDs of the voters. */
+    /** Adds and removes servers according to the options, and returns the IDs of the voters. */
     private List<Long> applyOptions(Map<Long, Peer> peers, long ownId) {
         List<Long> ids = new ArrayList<>();
         for (String voter : voters) {
@@ -234,7 +234,7 @@ public final class RecoverCommand implements Subcommand {
         return ids;
     }
 
-    /** A server's line may be the only place that names its client port. */
+    /** Keeps the former client ports unless the new line has some, because a server's line may be the only place that names them. */
     private static Peer parse(long id, String line, Peer former) {
         try {
             Peer peer = EnsembleText.peer(id, line);
@@ -246,30 +246,33 @@ public final class RecoverCommand implements Subcommand {
         }
     }
 
-    /** Returns the members that do not respond. An open election port reveals a server whose client port is unknown, or needs other credentials. */
+    /**
+     * Compares this server's data with the running members, and returns the members that do not respond. Also probes their election ports,
+     * to detect a server whose client port is unknown or needs other credentials.
+     */
     private List<Long> compareWithOthers(QuorumRecovery recovery, StoppedMember local, Terminal terminal)
             throws IOException, InterruptedException {
-        List<Peer> silent = new ArrayList<>(local.members().peers());
-        silent.removeIf(peer -> peer.sid() == local.id());
+        List<Peer> unresponsive = new ArrayList<>(local.members().peers());
+        unresponsive.removeIf(peer -> peer.sid() == local.id());
         for (Member member : servers.members(terminal).list()) {
             if (member.isRunning()) {
                 recovery.compareWith(
                         member.name(),
                         member.report().hasLeader(),
                         member.peer().history());
-                silent.removeIf(peer -> peer.sid() == member.id());
+                unresponsive.removeIf(peer -> peer.sid() == member.id());
             }
         }
-        int open = Parallel.map(silent, CONNECT_LIMIT, this::isListening, (peer, failure) -> false)
+        int open = Parallel.map(unresponsive, CONNECT_LIMIT, this::isListening, (peer, failure) -> false)
                 .indexOf(true);
         if (open >= 0) {
-            long id = silent.get(open).sid();
+            long id = unresponsive.get(open).sid();
             throw new IOException("Server " + id
                     + " has an open election port, but its client port did not respond. It may lead, or have newer data."
                     + " Stop it, or pass --server or --client-configuration. If it is lost for certain, add --fenced "
                     + id + ".");
         }
-        return silent.stream().map(Peer::sid).toList();
+        return unresponsive.stream().map(Peer::sid).toList();
     }
 
     private boolean isListening(Peer peer) throws IOException {
@@ -360,7 +363,7 @@ public final class RecoverCommand implements Subcommand {
         }
     }
 
-    /** The highest epoch does not decide, because it may be that of an abandoned recovery. */
+    /** Chooses the server to join. It does not simply pick the highest epoch, which may belong to an abandoned recovery. */
     private Member chooseSource(RecoveryJoin data, Terminal terminal) throws IOException, InterruptedException {
         List<Member> all = servers.members(terminal).list();
         List<Member> candidates = all.stream()
@@ -392,7 +395,7 @@ public final class RecoverCommand implements Subcommand {
             throw new IOException("There are different recoveries on "
                     + chosen.stream().map(Member::name).toList() + ". Name only the server to join with --server.");
         }
-        // A follower's zoo.cfg may already have another list than the one in force.
+        // Prefer the leader: a follower's zoo.cfg may already differ from the active member list.
         return candidates.stream()
                 .filter(member -> recoveryOf(member).isSame(recovery))
                 .max(Comparator.comparing((Member member) -> member.report().mode() == Mode.LEADER)

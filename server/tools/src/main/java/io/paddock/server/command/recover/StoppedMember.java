@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** The server of this machine, with its configuration as its next start would read it. */
+/** The stopped server on this machine, with the configuration that its next start would read. */
 record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
 
-    /** The image's entry point leaves this beside a zoo.cfg that it has written for a command other than the server. */
+    /** The image's entry point creates this marker next to a zoo.cfg that it generated for a command other than the server. */
     private static final String GENERATED = ".zoo.cfg.generated";
 
     private static final Pattern PROPERTY = Pattern.compile("(?<!\\S)-D([^\\s=]+)=(\\S*)");
@@ -63,7 +63,7 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         return DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
     }
 
-    /** Fails if the server is running. A preview creates no file. */
+    /** Locks the directories, and fails if the server is running. A preview only checks the lock, and creates no file. */
     DirectoryLock lock(boolean changes) throws IOException {
         String owner = Files.getOwner(DataDirs.nearestExisting(directories().snapshots()))
                 .getName();
@@ -128,7 +128,7 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         }
     }
 
-    /** Returns the changes of the configuration, which are none if it has these members. */
+    /** Returns the changes to the configuration files. There are none if the configuration already has these members. */
     FileChanges changes(Ensemble next, long epoch) throws IOException {
         FileChanges changes = new FileChanges();
         if (!next.equals(members())) {

@@ -1,5 +1,6 @@
 /**
- * {@code paddock recover}: asks the other servers, shows the plan, and writes the configuration. {@code QuorumRecovery} decides about the data.
+ * {@code paddock recover}: queries the other servers, shows the plan, and writes the configuration. {@code QuorumRecovery} handles the
+ * data.
  *
  * <p><b>Owner:</b> the main thread. <b>Uses:</b> {@code command.servers}, {@code command.terminal}, {@code config}, {@code storage}.
  */

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Describes the subcommands that scripts run. */
+/** Declares the subcommands that are implemented by scripts, for help and completion. */
 public final class ScriptCommands {
 
     private static final String SERVER = "--server ADDRESSES: host:port,host:port; default: the local server.";
@@ -98,7 +98,7 @@ public final class ScriptCommands {
         command.usageMessage().header(header);
         for (String argument : arguments) {
             String[] parts = argument.split(": ", 2);
-            String[] words = parts[0].split(" ", 2);
+            String[] nameAndLabel = parts[0].split(" ", 2);
             if (!argument.startsWith("-")) {
                 String label = parts[0].replaceAll("[\\[\\]]", "");
                 command.addPositional(PositionalParamSpec.builder()
@@ -110,17 +110,17 @@ public final class ScriptCommands {
                         .description(parts[1])
                         .build());
             } else {
-                OptionSpec.Builder option = OptionSpec.builder(words[0]).description(parts[1]);
-                command.addOption((words.length == 1
+                OptionSpec.Builder option = OptionSpec.builder(nameAndLabel[0]).description(parts[1]);
+                command.addOption((nameAndLabel.length == 1
                                 ? option
-                                : option.paramLabel(words[1]).type(typeOf(words[1])))
+                                : option.paramLabel(nameAndLabel[1]).type(typeOf(nameAndLabel[1])))
                         .build());
             }
         }
         return command;
     }
 
-    /** The completion offers file names for a path. */
+    /** Returns {@code Path} for a file argument, so that shell completion offers file names. */
     private static Class<?> typeOf(String label) {
         return label.equals("FILE") ? Path.class : String.class;
     }

@@ -1,5 +1,5 @@
 /**
- * The help and the completion of the subcommands that a script runs. These need a shell, or a JVM with flags of its own, so {@code bin/paddock} runs the
- * script without starting Java first. {@code HelpTest} compares the options here with the scripts'.
+ * Help and completion for the subcommands that are implemented by scripts. These subcommands need a shell, or a JVM with its own flags, so
+ * {@code bin/paddock} runs the script without starting Java first. {@code HelpTest} compares the options here with those of the scripts.
  */
 package io.paddock.server.command.scripts;

@@ -25,7 +25,10 @@ public class ClientOptions {
             description = "Client properties, such as the TLS stores.")
     Path clientConfiguration;
 
-    /** The script takes this option out, asks at the terminal and sets {@code ZOO_AUTH}. It passes on only a wrong use. */
+    /**
+     * The script consumes this option, prompts for the password and sets {@code ZOO_AUTH}. The option reaches Java only if it was used
+     * incorrectly.
+     */
     @Option(names = "--user", paramLabel = "NAME", description = "Ask for the password of this digest user.")
     String user;
 
@@ -35,7 +38,7 @@ public class ClientOptions {
             description = "A file with 'digest user:password'; default: $ZOO_AUTH.")
     Path authFile;
 
-    /** Call it once, because a file may be a pipe. */
+    /** Reads the client settings. Call this only once, because a file may be a pipe. */
     public ClientSettings read(Terminal terminal) throws IOException {
         return ClientSettings.read(
                 Objects.toString(clientConfiguration, null), System.getProperties(), credentials(terminal));

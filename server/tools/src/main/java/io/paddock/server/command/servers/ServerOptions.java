@@ -46,7 +46,7 @@ public final class ServerOptions extends ClientOptions {
         return server != null;
     }
 
-    /** Whether {@code --server} names that server, and has not only led to it. */
+    /** Returns true if {@code --server} names this member directly, as opposed to a member that was discovered through another server. */
     public boolean names(Member member) {
         return member.url() != null
                 || (isNamed()
@@ -54,19 +54,19 @@ public final class ServerOptions extends ClientOptions {
                         && connectString(server).stream().anyMatch(named -> named.equals(member.address())));
     }
 
-    /** For commands that change one server. */
+    /** Throws if {@code --server} names several servers. Used by commands that change a single server. */
     public void requireAtMostOne() {
         if (server != null && server.contains(",")) {
             throw new UsageError("This command acts on one server, but --server names several.");
         }
     }
 
-    /** Finds all servers of the ensemble, and asks each for its state. */
+    /** Finds all servers of the ensemble, and queries the state of each. */
     public Members members(Terminal terminal) throws IOException, InterruptedException {
         return search(terminal).findAll();
     }
 
-    /** As {@link #members}, but waits a while if servers are running and none is serving. */
+    /** Like {@link #members}, but waits up to 10 s for an election if servers are running and none is serving. */
     public Members membersAfterElection(Terminal terminal) throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + ELECTION_WAIT.toNanos();
         while (true) {
@@ -102,12 +102,12 @@ public final class ServerOptions extends ClientOptions {
         return new MemberSearch(addresses, urls, local, settings(terminal));
     }
 
-    /** Returns the admin commands of one of the named servers. */
+    /** Returns a client for the admin commands of one of the named servers. */
     public AdminClient admin(Terminal terminal) throws IOException, InterruptedException {
         return search(terminal).findAdmin();
     }
 
-    /** Returns the builder of a session with any of the servers that are serving. */
+    /** Returns a builder for a session with any of the servers that are serving. */
     public ClientBuilder sessionBuilder(Terminal terminal) throws IOException, InterruptedException {
         List<Member> serving = membersAfterElection(terminal).list().stream()
                 .filter(member -> member.isServing() && member.address() != null && !member.isDrained())
@@ -130,7 +130,7 @@ public final class ServerOptions extends ClientOptions {
             throw new IOException(
                     "The client settings say TLS, so the password cannot go to a plaintext port. Pass a TLS port to --server.");
         }
-        // Certificates and Kerberos principals rarely name localhost.
+        // Certificates and Kerberos principals rarely include localhost.
         boolean usesLocalhost = isNamed() || (!movesToTls && JaasSection.file() == null);
         List<Server> named = all.stream()
                 .filter(address -> usesLocalhost || !address.host().equals("localhost"))
@@ -145,7 +145,7 @@ public final class ServerOptions extends ClientOptions {
         if (settings == null) {
             settings = read(terminal);
             if (server == null) {
-                // The local address is the plaintext port if there is one, whatever the clients' properties say.
+                // The local address uses the plaintext port if there is one, regardless of the client properties.
                 settings = settings.forPort(
                         LocalConfig.read(terminal.environment()).values().isSecure());
             }
@@ -165,7 +165,10 @@ public final class ServerOptions extends ClientOptions {
         }
     }
 
-    /** Also accepts the server's root and the console's URL, which is what operators have in their browser. */
+    /**
+     * Returns the base URL of the admin commands. Also accepts the server's root and the console's URL, which operators may copy from a
+     * browser.
+     */
     private static URI commandUrl(String text) {
         UsageError refusal = new UsageError(
                 "--server needs a URL such as http://zk1.example.com:8080, without credentials and parameters.");

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code paddock sessions --paths}: the paths whose requests take the most time, from each server's {@code activity}. */
+/** {@code paddock sessions --paths}: lists the paths whose requests take the most time, from each server's {@code activity} command. */
 final class BusyPaths {
 
     private BusyPaths() {}

@@ -62,7 +62,10 @@ final class ConsListing {
         return loads;
     }
 
-    /** @param names of the session, timeout, start, packets received, packets sent, queued requests, and average and maximum latency */
+    /**
+     * @param names the field names of the session ID, timeout, connection time, packets received, packets sent, queued requests,
+     *     average latency and maximum latency, in this order
+     */
     private static void add(List<ClientLoad> loads, String address, Map<?, ?> values, List<String> names, long nowMs) {
         long[] numbers;
         try {

@@ -16,26 +16,26 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Asks AdminServers for their session journals and their clients. */
+/** Queries AdminServers for their session journals and their clients. */
 public final class JournalQueries {
 
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
-    private record TimedExcerpt(Excerpt excerpt, long askedMs, long answeredMs) {}
+    private record TimedExcerpt(Excerpt excerpt, long sentMs, long receivedMs) {}
 
     private JournalQueries() {}
 
     static List<ServerReport> reports(Members members, long session) throws InterruptedException {
         List<ServerReport> reports = members
                 .askAll(admin -> {
-                    // The first request loads classes and connects, which would blur the comparison of the clocks.
+                    // Warm up: the first request loads classes and connects, which would distort the clock comparison.
                     read(admin.open("ruok", Map.of()), body -> body);
                     return search(admin, List.of(session));
                 })
                 .stream()
                 .map(JournalQueries::report)
                 .toList();
-        // A server whose ID was unknown until its response may also be listed as a member without an address.
+        // A server whose ID was unknown before it responded may appear twice: also as a member without an address.
         Map<String, ServerReport> byName = new LinkedHashMap<>();
         for (ServerReport report : reports) {
             byName.merge(report.name(), report, (first, second) -> first.excerpt() != null ? first : second);
@@ -52,10 +52,10 @@ public final class JournalQueries {
         String name = result.member().id() == Member.UNKNOWN_ID && id != 0
                 ? "server " + id
                 : result.member().name();
-        return ServerReport.of(name, timed.excerpt, timed.askedMs, timed.answeredMs);
+        return ServerReport.of(name, timed.excerpt, timed.sentMs, timed.receivedMs);
     }
 
-    /** Returns the message without a full stop. */
+    /** Returns the message without its trailing period. */
     static String reason(IOException failure) {
         return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
     }
@@ -63,10 +63,10 @@ public final class JournalQueries {
     private static TimedExcerpt search(AdminClient admin, List<Long> sessions) throws IOException {
         Map<String, String> parameters =
                 Map.of("ids", sessions.stream().map(SessionId::text).collect(Collectors.joining(",")));
-        long askedMs = System.currentTimeMillis();
+        long sentMs = System.currentTimeMillis();
         InputStream body = admin.open("session_journal", parameters);
-        long answeredMs = System.currentTimeMillis();
-        return new TimedExcerpt(read(body, Excerpt::parse), askedMs, answeredMs);
+        long receivedMs = System.currentTimeMillis();
+        return new TimedExcerpt(read(body, Excerpt::parse), sentMs, receivedMs);
     }
 
     static ClientLoad.Listing clients(AdminClient admin, int limit) throws IOException {

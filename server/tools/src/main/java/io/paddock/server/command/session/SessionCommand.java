@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code paddock session ID}. */
+/** {@code paddock session ID}: prints one session's history, merged from the journals of all servers. */
 @Command(
         name = "session",
         header = "Show a session's connections, and why it ended",

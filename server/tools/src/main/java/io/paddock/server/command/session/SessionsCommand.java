@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code paddock sessions}. */
+/** {@code paddock sessions}: lists the clients of all servers, busiest first. */
 @Command(
         name = "sessions",
         header = "List the clients of all servers, the busiest first",
@@ -49,7 +49,7 @@ public final class SessionsCommand implements Subcommand {
     /**
      * One server's clients.
      *
-     * @param problem null if the server gave all that its product can give
+     * @param problem null if the server returned all the details that it supports
      */
     private record Response(String server, long total, List<ClientLoad> loads, Source source, String problem) {}
 
@@ -61,7 +61,7 @@ public final class SessionsCommand implements Subcommand {
 
     private record Row(Response from, ClientLoad load) {
 
-        /** Returns null if {@code cons} is the source, which lacks the value. */
+        /** Returns the value, or null if the row comes from {@code cons}, which does not report it. */
         <T> T unlessCons(T value) {
             return from.source == Source.CONS ? null : value;
         }
@@ -112,7 +112,7 @@ public final class SessionsCommand implements Subcommand {
             boolean isZooKeeper = member.isServing() && !member.status().isPaddock();
             List<ClientLoad> loads;
             try {
-                loads = askCons(members, member);
+                loads = queryCons(members, member);
             } catch (IOException consFailure) {
                 throw isZooKeeper
                         ? new IOException(consFailure.getMessage()
@@ -124,7 +124,7 @@ public final class SessionsCommand implements Subcommand {
         }
     }
 
-    private static List<ClientLoad> askCons(Members members, Member member) throws IOException {
+    private static List<ClientLoad> queryCons(Members members, Member member) throws IOException {
         if (member.url() != null) {
             return ConsListing.fromJson(members.admin(member).get("connections", Map.of()), System.currentTimeMillis());
         } else if (!member.isServing()) {

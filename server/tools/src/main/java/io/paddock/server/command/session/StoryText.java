@@ -13,7 +13,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Prints a session's history as text. The verdict comes after the events, where it stays on the screen. */
+/** Prints a session's history as text. The verdict comes after the events, so that it does not scroll off the screen. */
 record StoryText(Terminal terminal, ZoneId zone) {
 
     private static final DateTimeFormatter TIME =

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognizes a long start of this machine's server. Its client port is still closed, so the server reports its progress in a file. */
+/**
+ * Detects that the local server is still starting. Its client port is closed during that time, so the server reports its progress in a
+ * file.
+ */
 final class LocalStart {
 
     /** Written by the server's {@code LoadProgress}. */
@@ -27,7 +30,7 @@ final class LocalStart {
 
     private LocalStart() {}
 
-    /** Returns the rows, with the local server's changed if that server is loading its data. */
+    /** Returns the rows, with the local server marked as starting if it is loading its data. */
     static List<ServerRow> addTo(List<ServerRow> rows, Terminal terminal) {
         try {
             LocalConfig config = LocalConfig.read(terminal.environment());
@@ -45,7 +48,10 @@ final class LocalStart {
         }
     }
 
-    /** Returns null unless the process that wrote the file is running. A killed server leaves the file, and a later process may get its ID. */
+    /**
+     * Returns null unless the process that wrote the file is still running. A killed server leaves the file behind, and a later process may
+     * reuse its ID.
+     */
     private static String progress(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             Matcher line = LINE.matcher(new String(in.readNBytes(LINE_BYTES_MAX), StandardCharsets.UTF_8));

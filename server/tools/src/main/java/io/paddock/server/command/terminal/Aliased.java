@@ -6,10 +6,10 @@ import picocli.CommandLine.ParameterException;
 /** A subcommand that also has a script, such as {@code zkBackup.sh}. The script keeps its own usage text and exit codes. */
 public interface Aliased {
 
-    /** Responds to the script's {@code --help}. */
+    /** Handles the script's {@code --help}. */
     Exit scriptHelp(Terminal terminal);
 
-    /** Responds to wrong arguments of the script. */
+    /** Handles invalid arguments to the script. */
     Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException;
 
     /** Returns the script's path, or an empty string if the user has called {@code paddock}. */

@@ -14,13 +14,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The spellings and messages of Commons CLI, on which the callers of {@code zkBackup.sh} and {@code zkDoctor.sh} rely. */
+/** Emulates the option syntax and the messages of Commons CLI, on which the callers of {@code zkBackup.sh} and {@code zkDoctor.sh} rely. */
 public final class CommonsCliStyle implements IParameterPreprocessor {
 
-    /** Only {@code bin/paddock} can act on these, and it needs their full names. */
+    /** Only {@code bin/paddock} handles these options, and it recognizes only their full names. */
     private static final Set<String> NEVER_ABBREVIATED = Set.of("--config", "--source-env", "--server", "--user");
 
-    /** Accepts a long option with one dash, or by a unique prefix. Of a repeated option, the first one counts. */
+    /** Accepts a long option with one dash, or by a unique prefix. If an option is repeated, the first occurrence wins. */
     @Override
     public boolean preprocess(Stack<String> stack, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
         ArrayDeque<String> respelled = new ArrayDeque<>();
@@ -39,17 +39,17 @@ public final class CommonsCliStyle implements IParameterPreprocessor {
         return false;
     }
 
-    private static OptionSpec find(CommandSpec command, String word) {
-        String name = word.replaceFirst("^--?", "--");
+    private static OptionSpec find(CommandSpec command, String argument) {
+        String name = argument.replaceFirst("^--?", "--");
         List<OptionSpec> matches = command.options().stream()
                 .filter(option -> NEVER_ABBREVIATED.contains(option.longestName())
                         ? !option.inherited() && option.longestName().equals(name)
                         : name.length() > 2 && option.longestName().startsWith(name))
                 .toList();
-        return command.optionsMap().getOrDefault(word, matches.size() == 1 ? matches.get(0) : null);
+        return command.optionsMap().getOrDefault(argument, matches.size() == 1 ? matches.get(0) : null);
     }
 
-    /** Returns the message of Commons CLI, or {@code wrongCount} for too many or too few positional arguments */
+    /** Returns the message that Commons CLI would print, or {@code wrongCount} for too many or too few positional arguments. */
     public static String describe(ParameterException problem, String wrongCount) {
         if (problem instanceof UnmatchedArgumentException unmatched) {
             return unmatched.isUnknownOption()

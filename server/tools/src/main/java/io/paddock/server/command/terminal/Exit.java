@@ -3,7 +3,7 @@ package io.paddock.server.command.terminal;
 /** The exit codes of {@code bin/paddock}. */
 public enum Exit {
     OK(0),
-    /** The command could not do its work. A JVM that fails to start has the same code. */
+    /** The command failed. A JVM that fails to start has the same exit code. */
     FAILED(1),
     USAGE(2),
     /** The result shows a problem, or is incomplete. */

@@ -6,10 +6,10 @@ import java.io.IOException;
 public interface Subcommand {
 
     /**
-     * Does the work.
+     * Runs the subcommand.
      *
-     * @throws IOException if the work cannot be done; the message tells the user why, and what to do
-     * @throws UsageError if the arguments are wrong
+     * @throws IOException if the subcommand fails; the message tells the user why, and what to do
+     * @throws UsageError if the arguments are invalid
      */
     Exit run(Terminal terminal) throws IOException, InterruptedException;
 }

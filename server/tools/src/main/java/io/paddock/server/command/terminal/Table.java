@@ -26,7 +26,7 @@ public final class Table {
         return this;
     }
 
-    /** Null is shown as a dash. */
+    /** Adds a row. A null cell is shown as a dash. */
     public void add(Object... cells) {
         if (cells.length != headings.size()) {
             throw new IllegalArgumentException(cells.length + " cells for the columns " + headings);

@@ -19,8 +19,8 @@ import java.util.Map;
 /**
  * The streams and the environment of a subcommand. Used by one thread.
  *
- * <p>Paths, data, identities and servers' responses may hold characters that a terminal takes as commands. So every method that prints escapes its text,
- * including line ends, and a subcommand cannot forget to.
+ * <p>Paths, data, identities and server responses may contain characters that a terminal interprets as commands. Every print method
+ * therefore escapes its text, including line breaks, so that a subcommand cannot forget to.
  */
 public final class Terminal {
 
@@ -47,7 +47,7 @@ public final class Terminal {
         this(out, err, environment, StandardCharsets.UTF_8, "");
     }
 
-    /** @param terminals the numbers of the streams that are terminals */
+    /** @param terminals the file descriptor numbers of the streams that are terminals */
     private Terminal(
             OutputStream out, OutputStream err, Map<String, String> environment, Charset charset, String terminals) {
         this.out = new BufferedOutputStream(out, 1 << 16);
@@ -78,7 +78,10 @@ public final class Terminal {
         return environment;
     }
 
-    /** For the output of the scripts, which has tabs and several lines. It escapes nothing, and a closed pipe does not end the command. */
+    /**
+     * Returns the stream for script output, which contains tabs and line breaks. It escapes nothing, and a closed pipe does not end the
+     * command.
+     */
     public PrintStream rawOut() {
         return rawOut;
     }
@@ -92,7 +95,7 @@ public final class Terminal {
         return interactive;
     }
 
-    /** Shows on standard error, if that is a terminal. */
+    /** Returns the progress indicator, which prints to standard error if that is a terminal. */
     public Progress progress() {
         return progress;
     }
@@ -127,7 +130,7 @@ public final class Terminal {
         note("Warning: " + line);
     }
 
-    /** Does not touch standard output, which may be what has failed. */
+    /** Prints to standard error without flushing standard output, which may be the cause of the error. */
     public void error(String line) {
         progress.end();
         err.println("Error: " + escape(line));
@@ -143,7 +146,7 @@ public final class Terminal {
         }
     }
 
-    /** Writes control characters, direction marks and characters that the locale lacks as JSON would. */
+    /** Applies JSON-style escapes to control characters, bidirectional marks and characters that the locale cannot encode. */
     public String escape(String text) {
         if (text.chars().allMatch(Terminal::isPlain)) {
             return text;

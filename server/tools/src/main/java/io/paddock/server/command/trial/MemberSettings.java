@@ -35,7 +35,8 @@ record MemberSettings(Map<String, String> keys, Map<String, String> properties, 
                 properties.put(parts[0], parts.length > 1 ? parts[1] : "");
             }
         }
-        // In zoo.cfg, a password stays off the observer's command line. The member's file wins over its flags.
+        // Move settings to zoo.cfg, to keep passwords off the observer's command line. The member's file takes
+        // precedence over its flags.
         for (String property : List.copyOf(properties.keySet())) {
             String key = property.startsWith(Key.PREFIX) ? property.substring(Key.PREFIX.length()) : "";
             if (meansTheSameInFile(key)) {
@@ -69,13 +70,13 @@ record MemberSettings(Map<String, String> keys, Map<String, String> properties, 
     /** Accepts the form of {@code /proc/PID/cmdline}, in which a flag may contain spaces, and the form of {@code ps}. */
     private static List<String> readFlags(Path file) throws IOException {
         String text = ServerJvm.text(file);
-        List<String> words = text.contains("\0") ? List.of(text.split("\0", 0)) : JvmArguments.split(text);
-        if (words.size() < 2 || !words.get(0).matches("([^#=]*/)?java")) {
+        List<String> args = text.contains("\0") ? List.of(text.split("\0", 0)) : JvmArguments.split(text);
+        if (args.size() < 2 || !args.get(0).matches("([^#=]*/)?java")) {
             throw new IOException(
                     file + " is not the command line of a server, which begins with java and has arguments."
                             + " Copy /proc/PID/cmdline of the running member.");
         }
-        List<String> flags = JvmArguments.expandFiles(words, new ArrayList<>());
+        List<String> flags = JvmArguments.expandFiles(args, new ArrayList<>());
         for (String flag : flags) {
             if (JvmArguments.namesFile(flag)) {
                 throw new IOException("Cannot read the member's further JVM flags in " + flag

@@ -16,20 +16,23 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Derives the observer's files from a member's settings. Every setting is copied unless it is listed here, so the observer also has the security
- * keys and limits that this class does not know.
+ * Derives the observer's files from a member's settings. Every setting is copied unless it is listed here, so the observer also gets
+ * security keys and limits that are unknown to this class.
  *
- * @param host the observer's address for other servers
+ * @param host the address at which other servers reach the observer
  * @param port the first of {@link #PORTS} consecutive ports
  */
 record ObserverConfig(MemberSettings member, Ensemble members, long id, String host, int port, Path directory) {
 
     static final String LOOPBACK = "127.0.0.1";
 
-    /** For plaintext clients, TLS clients, replication and elections. */
+    /** The number of ports: one each for plaintext clients, TLS clients, replication and elections. */
     static final int PORTS = 4;
 
-    /** Keys that place the member, open further ports, or would keep the observer from creating and purging its own data. */
+    /**
+     * Keys that name the member's files and addresses, open further ports, or would prevent the observer from creating and purging its own
+     * data.
+     */
     private static final Pattern OMITTED_KEYS = Pattern.compile(
             "dataLogDir|dynamicConfigFile|oraclePath|quorumListenOnAllIPs|(secureC|c)lientPort(Address)?"
                     + "|metricsPort.*|(metricsProvider|admin|autopurge|jmx)\\..*|(datadir|db)\\.autocreate");
@@ -45,7 +48,7 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
                 "# The observer's own settings. With reconfigEnabled=true it would join as a follower.\n");
         own.forEach((key, value) -> append(text, key, value));
         text.append("server." + id + "=" + EnsembleText.line(self()) + "\n");
-        // Without a version, the list can never replace that of a member.
+        // Omit the version, so that this list can never replace a member's list.
         text.append("\n# The members of the running ensemble.\n");
         EnsembleText.write(members).lines().filter(Keys::isMemberKey).forEach(line -> text.append(line + "\n"));
         text.append("\n# Copied from the member's zoo.cfg and JVM flags.\n");
@@ -59,7 +62,7 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
         return text.toString();
     }
 
-    /** The line has no client address. Clients that follow {@code /zookeeper/config} would connect to that loopback address. */
+    /** Omits the client address, because clients that follow {@code /zookeeper/config} would try to connect to that loopback address. */
     private Peer self() {
         return new Peer(id, List.of(new Peer.Address(host, port + 2, port + 3)), false, null);
     }
@@ -80,8 +83,8 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
             own.put(Keys.SECURE_CLIENT_PORT_ADDRESS, LOOPBACK);
         }
         own.put(Keys.ADMIN_ENABLED, false);
-        String words = member.keys().getOrDefault(Keys.WORDS_WHITELIST.name(), "");
-        own.put(Keys.WORDS_WHITELIST, words.isEmpty() ? "mntr" : words + ",mntr"); // The report needs it.
+        String allowed = member.keys().getOrDefault(Keys.WORDS_WHITELIST.name(), "");
+        own.put(Keys.WORDS_WHITELIST, allowed.isEmpty() ? "mntr" : allowed + ",mntr"); // The report needs mntr.
         Map<String, String> byName = new LinkedHashMap<>();
         own.forEach((key, value) -> byName.put(key.name(), value.toString()));
         return byName;
@@ -92,7 +95,7 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
                 || members.peers().stream().anyMatch(peer -> peer.secureClient() != null);
     }
 
-    /** A plaintext port that only the member's own host can reach must not become a way around client certificates. */
+    /** If the member's plaintext port is loopback-only, the observer must not open one: its clients could bypass client certificates. */
     private boolean hasPublicPlaintextPort() {
         if (members.peers().stream()
                 .anyMatch(peer -> peer.client() != null

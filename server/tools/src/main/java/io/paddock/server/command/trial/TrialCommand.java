@@ -2,7 +2,7 @@ package io.paddock.server.command.trial;
 
 import picocli.CommandLine.Command;
 
-/** Groups the two steps of a trial. The ordinary scripts start and stop its server. */
+/** {@code paddock trial}: groups the subcommands {@code init} and {@code report}. The usual scripts start and stop the trial's server. */
 @Command(
         name = "trial",
         header = "Try Paddock as an observer of a ZooKeeper ensemble",

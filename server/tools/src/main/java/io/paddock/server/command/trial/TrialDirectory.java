@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** The directory that holds all files of a trial. Used by the main thread. */
 final class TrialDirectory {
 
-    /** The client ports of the members, which the report asks for their zxids. */
+    /** The client addresses of the members, which the report queries for their zxids. */
     record Addresses(List<Server> servers, boolean tls) {}
 
     private static final String TLS = "tls ";
@@ -44,7 +44,7 @@ final class TrialDirectory {
         }
     }
 
-    /** Only the owner may enter the directory, because the files have the member's passwords. */
+    /** Writes the trial's files. Only the owner may enter the directory, because the files contain the member's passwords. */
     void write(ObserverConfig observer, Addresses members) throws IOException {
         String environment = observer.environment();
         Files.setPosixFilePermissions(Files.createDirectories(path()), PosixFilePermissions.fromString("rwx------"));
@@ -52,7 +52,7 @@ final class TrialDirectory {
         Files.writeString(path().resolve("zookeeper-env.sh"), environment);
         String servers = members.servers().stream().map(Server::toString).collect(Collectors.joining(","));
         Files.writeString(addressFile(), (members.tls() ? TLS : PLAINTEXT) + servers + "\n");
-        // Last, so that no server can start without the member's flags.
+        // Write zoo.cfg last, so that no server can start without the member's flags.
         Files.writeString(config(), observer.zooCfg());
     }
 

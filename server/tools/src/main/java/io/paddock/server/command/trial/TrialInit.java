@@ -29,7 +29,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Asks the ensemble for its members, writes the observer's files, and says what clients will find there. It starts nothing. */
+/**
+ * Queries the ensemble for its members, writes the observer's files, and prints the observer's client ports and authentication. Starts
+ * nothing.
+ */
 @Command(name = "init", header = "Write the configuration of an observer for a running ensemble")
 final class TrialInit implements Subcommand {
 
@@ -109,7 +112,10 @@ final class TrialInit implements Subcommand {
         return found.ensemble();
     }
 
-    /** Of two servers, the one with the higher ID opens the connection for elections. */
+    /**
+     * Throws if a voter could not reach the observer's election port. Between two servers, the one with the higher ID opens the election
+     * connection.
+     */
     static void requireReachable(Ensemble members, long id, String host) {
         for (long voter : members.voters()) {
             if (voter > id
@@ -122,7 +128,7 @@ final class TrialInit implements Subcommand {
         }
     }
 
-    /** Reads the files as the server will. */
+    /** Validates the written files by reading them as the server will. */
     private Exit check(MemberSettings member, Terminal terminal) {
         Properties properties = new Properties();
         properties.putAll(member.properties());

@@ -18,10 +18,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Judges a trial by the observer's metrics. It says {@code VERIFIED} only if the latest digest has matched. Used by one thread. */
+/** Evaluates a trial from the observer's metrics. It reports {@code VERIFIED} only if the latest digest has matched. Used by one thread. */
 final class TrialReport {
 
-    /** These refusals have a response, so they are a part of {@link Metric#OP_COUNT_TOTAL}. */
+    /** These refused requests get a response, so they are included in {@link Metric#OP_COUNT_TOTAL}. */
     private static final List<Metric> REFUSALS =
             List.of(Metric.OP_COUNT_UNAUTHORIZED, Metric.OP_COUNT_UNIMPLEMENTED, Metric.OP_COUNT_REFUSED_OTHER);
 

@@ -41,7 +41,7 @@ final class TrialReportCommand implements Subcommand {
         ClientSettings settings =
                 ClientSettings.read(Objects.toString(clientConfiguration, null), System.getProperties(), "");
         ClientSettings own = settings.forPort(config.values().isSecure());
-        // Certificates rarely name the loopback address.
+        // Certificates rarely include the loopback address.
         Probe probe = (ClientAddresses.isLoopback(address.host())
                         ? own.with("zookeeper.ssl.hostnameVerification", false)
                         : own)
@@ -54,9 +54,9 @@ final class TrialReportCommand implements Subcommand {
             terminal.println("- Its log is in " + directory.path().resolve("logs") + ".");
             return Exit.WARNING;
         }
-        // The member with the highest zxid stands for the leader, whose client port may be unknown.
-        Probe ofMembers = settings.forPort(members.tls()).probe();
-        Server newest = ofMembers.statusOf(members.servers()).stream()
+        // Use the member with the highest zxid in place of the leader, whose client port may be unknown.
+        Probe memberProbe = settings.forPort(members.tls()).probe();
+        Server newest = memberProbe.statusOf(members.servers()).stream()
                 .filter(status -> status.isServing() && status.mode().hasQuorum())
                 .max(Comparator.comparing((Status status) -> Zxid.counter(status.zxid()) != 0)
                         .thenComparingLong(Status::zxid))
@@ -65,11 +65,12 @@ final class TrialReportCommand implements Subcommand {
         Lag<Status> lag = newest == null
                 ? null
                 : Lag.measure(
-                        ofMembers.statusOf(newest),
+                        memberProbe.statusOf(newest),
                         List.of(observer),
                         Status::report,
                         again -> List.of(probe.statusOf(address)));
-        // After the lag: an observer that has caught up has applied every transaction that overlaps its snapshot.
+        // Read the metrics after measuring the lag: an observer that has caught up has applied every transaction that
+        // overlaps its snapshot.
         TrialReport report = new TrialReport(observer, lag, probe.ask(address, "mntr"));
         report.lines().forEach(terminal::println);
         return report.exit();

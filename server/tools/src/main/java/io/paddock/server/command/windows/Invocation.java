@@ -32,27 +32,27 @@ record Invocation(String command, Map<String, String> options, List<String> argu
         String command = "";
         Map<String, String> options = new LinkedHashMap<>();
         List<String> arguments = new ArrayList<>();
-        Deque<String> words = new ArrayDeque<>(line);
-        while (!words.isEmpty() && !words.peek().equals("--")) {
+        Deque<String> args = new ArrayDeque<>(line);
+        while (!args.isEmpty() && !args.peek().equals("--")) {
             boolean isShell = command.equals("shell");
-            if (isShell && !words.peek().startsWith("-")) {
+            if (isShell && !args.peek().startsWith("-")) {
                 break;
             }
-            String word = words.remove();
-            String[] parts = word.split("=", 2);
-            String name = word.equals("-s") || (isShell && word.equals("-server")) ? SERVER : parts[0];
-            if (COMMON.contains(name) && (parts.length == 2 || !words.isEmpty())) {
-                options.put(name, parts.length == 2 ? parts[1] : words.remove());
-            } else if (isShell && SHELL_OPTIONS_WITH_VALUE.contains(word) && !words.isEmpty()) {
-                arguments.add(word.equals("--timeout") ? "-timeout" : word);
-                arguments.add(words.remove());
-            } else if (command.isEmpty() && !word.startsWith("-")) {
-                command = word;
+            String arg = args.remove();
+            String[] parts = arg.split("=", 2);
+            String name = arg.equals("-s") || (isShell && arg.equals("-server")) ? SERVER : parts[0];
+            if (COMMON.contains(name) && (parts.length == 2 || !args.isEmpty())) {
+                options.put(name, parts.length == 2 ? parts[1] : args.remove());
+            } else if (isShell && SHELL_OPTIONS_WITH_VALUE.contains(arg) && !args.isEmpty()) {
+                arguments.add(arg.equals("--timeout") ? "-timeout" : arg);
+                arguments.add(args.remove());
+            } else if (command.isEmpty() && !arg.startsWith("-")) {
+                command = arg;
             } else {
-                arguments.add(word);
+                arguments.add(arg);
             }
         }
-        return new Invocation(command, options, arguments, List.copyOf(words));
+        return new Invocation(command, options, arguments, List.copyOf(args));
     }
 
     String option(String name) {
@@ -75,7 +75,10 @@ record Invocation(String command, Map<String, String> options, List<String> argu
                 && !command.matches("start|stop|restart|run|init|purge|log|demo|backup|snapshot|inspect");
     }
 
-    /** Whether only {@code PaddockMain} can honor or reject the options: {@code stop --server zk2} must not stop this machine's server. */
+    /**
+     * Returns true if {@code PaddockMain} must handle or reject the options. For example, {@code stop --server zk2} must not stop the local
+     * server.
+     */
     boolean needsParser() {
         return wantsHelp()
                 || options.containsValue("")
@@ -83,16 +86,16 @@ record Invocation(String command, Map<String, String> options, List<String> argu
                 || (!command.equals("shell") && !Set.of(CONFIG).containsAll(options.keySet()));
     }
 
-    /** Returns the arguments for {@code PaddockMain}. A wrong {@code --user} loses its value, which may hold a password. */
+    /** Returns the arguments for {@code PaddockMain}. The value of an invalid {@code --user} is replaced, because it may contain a password. */
     String[] forParser() {
-        List<String> words = new ArrayList<>(command.isEmpty() ? List.of() : List.of(command));
-        words.addAll(arguments);
+        List<String> args = new ArrayList<>(command.isEmpty() ? List.of() : List.of(command));
+        args.addAll(arguments);
         options.forEach((name, value) -> {
             if (!name.equals(USER) || !asksForPassword()) {
-                words.addAll(List.of(name, name.equals(USER) ? "wrong" : value));
+                args.addAll(List.of(name, name.equals(USER) ? "wrong" : value));
             }
         });
-        words.addAll(rest);
-        return words.toArray(String[]::new);
+        args.addAll(rest);
+        return args.toArray(String[]::new);
     }
 }

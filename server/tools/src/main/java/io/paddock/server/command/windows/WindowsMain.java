@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the program of a {@code .cmd} script. Only a server gets a process of its own, so the user's arguments are never quoted a second time.
- * Used by the main thread.
+ * Runs the program behind a {@code .cmd} script. Only a server is started as a separate process, so the user's arguments never have to be
+ * quoted a second time. Used by the main thread.
  */
 public final class WindowsMain {
 
@@ -41,7 +41,7 @@ public final class WindowsMain {
         terminal = Terminal.ofProcess(settings.environment());
     }
 
-    /** Takes the script's name without {@code .cmd}, and then the script's arguments. */
+    /** The first argument is the script's name without {@code .cmd}. The script's own arguments follow. */
     public static void main(String[] line) throws InterruptedException, ReflectiveOperationException {
         List<String> arguments = List.of(line).subList(1, line.length);
         int code = Exit.FAILED.code();
@@ -60,7 +60,7 @@ public final class WindowsMain {
         System.exit(code);
     }
 
-    /** Takes only the properties of {@code JVMFLAGS}: its other flags may claim the server's heap or ports. */
+    /** Applies only the system properties in {@code JVMFLAGS}. Its other flags may allocate a server-sized heap or bind the server's ports. */
     private static void setProperties(WindowsSettings settings) {
         for (String flag : settings.flags("JVMFLAGS")) {
             if (flag.matches("-D[^=].*")) {
@@ -71,14 +71,14 @@ public final class WindowsMain {
         setDefault("zookeeper.log.dir", settings.variable("ZOO_LOG_DIR"));
         setDefault("logback.statusListenerClass", "ch.qos.logback.core.status.NopStatusListener");
         setDefault("io.netty.jfr.enabled", "false");
-        setDefault("jdk.console", "java.base"); // Otherwise Java 22 to 24 take a pipe for a console.
+        setDefault("jdk.console", "java.base"); // Otherwise Java 22 to 24 treat a pipe as a console.
     }
 
     private static void setDefault(String property, String value) {
         System.getProperties().putIfAbsent(property, value);
     }
 
-    /** Without an action the server runs in the foreground, as ZooKeeper's does. */
+    /** Without an action, the server runs in the foreground, as with ZooKeeper's script. */
     private static int zkServer(Invocation call) throws IOException, InterruptedException {
         String action = call.command().isEmpty() ? "start-foreground" : call.command();
         String file = call.arguments().isEmpty() ? "" : call.arguments().get(0);
@@ -122,7 +122,7 @@ public final class WindowsMain {
         return call.needsParser() ? main.runParser(call) : main.dispatch(call);
     }
 
-    @SuppressWarnings("SystemConsoleNull") // With jdk.console=java.base, every Java returns null for a pipe.
+    @SuppressWarnings("SystemConsoleNull") // With jdk.console=java.base, a pipe gives no console.
     private static String askForCredentials(String user) throws IOException {
         Console console = System.console();
         char[] password = console == null ? null : console.readPassword("Password of %s: ", user);
@@ -134,50 +134,50 @@ public final class WindowsMain {
     }
 
     private int dispatch(Invocation call) throws IOException, InterruptedException, ReflectiveOperationException {
-        List<String> words = new ArrayList<>(call.arguments());
-        words.addAll(call.rest());
+        List<String> args = new ArrayList<>(call.arguments());
+        args.addAll(call.rest());
         return switch (call.command()) {
-            case "start", "stop", "restart" -> words.isEmpty() ? controlServer(call.command()) : runParser(call);
-            case "run" -> words.isEmpty() ? controlServer("start-foreground") : runParser(call);
-            case "log" -> words.isEmpty() ? runParser(call) : runMainClass("zkTxnLogToolkit", words);
-            case "snapshot" -> snapshot(call, words);
-            case "shell" -> shell(call, words);
+            case "start", "stop", "restart" -> args.isEmpty() ? controlServer(call.command()) : runParser(call);
+            case "run" -> args.isEmpty() ? controlServer("start-foreground") : runParser(call);
+            case "log" -> args.isEmpty() ? runParser(call) : runMainClass("zkTxnLogToolkit", args);
+            case "snapshot" -> snapshot(call, args);
+            case "shell" -> shell(call, args);
             default -> runParser(call);
         };
     }
 
-    private int snapshot(Invocation call, List<String> words)
+    private int snapshot(Invocation call, List<String> args)
             throws IOException, InterruptedException, ReflectiveOperationException {
-        String tool = words.stream()
-                .filter(word -> !word.equals("--json"))
+        String tool = args.stream()
+                .filter(arg -> !arg.equals("--json"))
                 .findFirst()
                 .orElse("");
-        words.remove(tool);
+        args.remove(tool);
         return switch (tool) {
             case "dump" -> {
-                words.replaceAll(word -> word.equals("--json") ? "-json" : word);
-                yield runMainClass("zkSnapShotToolkit", words);
+                args.replaceAll(arg -> arg.equals("--json") ? "-json" : arg);
+                yield runMainClass("zkSnapShotToolkit", args);
             }
             case "summary" -> {
-                System.setProperty("paddock.summary.json", Boolean.toString(words.removeIf("--json"::equals)));
-                yield runMainClass("zkSnapshotRecursiveSummaryToolkit", words);
+                System.setProperty("paddock.summary.json", Boolean.toString(args.removeIf("--json"::equals)));
+                yield runMainClass("zkSnapshotRecursiveSummaryToolkit", args);
             }
-            case "compare" -> runMainClass("zkSnapshotComparer", words);
+            case "compare" -> runMainClass("zkSnapshotComparer", args);
             default -> runParser(call);
         };
     }
 
-    private int shell(Invocation call, List<String> words) throws IOException, ReflectiveOperationException {
+    private int shell(Invocation call, List<String> args) throws IOException, ReflectiveOperationException {
         String authFile = call.option(Invocation.AUTH_FILE);
         String credentials = authFile.isEmpty()
                 ? settings.variable("ZOO_AUTH")
                 : TextFile.read(Path.of(authFile), StandardCharsets.UTF_8).strip();
         System.setProperty("paddock.shell.auth", credentials);
         if (!call.option(Invocation.PROPERTIES).isEmpty()) {
-            words.addAll(0, List.of("-client-configuration", call.option(Invocation.PROPERTIES)));
+            args.addAll(0, List.of("-client-configuration", call.option(Invocation.PROPERTIES)));
         }
         String server = call.option(Invocation.SERVER);
-        words.addAll(
+        args.addAll(
                 0,
                 List.of(
                         "-server",
@@ -186,7 +186,7 @@ public final class WindowsMain {
                                         .clientAddress()
                                         .toString()
                                 : server));
-        return runMainClass("zkCli", words);
+        return runMainClass("zkCli", args);
     }
 
     private int runParser(Invocation call) throws IOException, InterruptedException {
@@ -202,15 +202,15 @@ public final class WindowsMain {
         return PaddockMain.run(terminal, call.forParser());
     }
 
-    /** A program that fails exits by itself. */
+    /** Returns 0 if the main method returns. On failure, the program exits the JVM itself. */
     private static int runMainClass(String script, List<String> arguments) throws ReflectiveOperationException {
         if (!script.equals("zkCli")) {
             setDefault("zookeeper.console.threshold", "ERROR");
         }
-        Object words = arguments.toArray(String[]::new);
+        Object args = arguments.toArray(String[]::new);
         Class.forName(MAIN_CLASSES.get(script))
                 .getMethod("main", String[].class)
-                .invoke(null, words);
+                .invoke(null, args);
         return Exit.OK.code();
     }
 }
