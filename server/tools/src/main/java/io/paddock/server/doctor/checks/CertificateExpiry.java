@@ -32,7 +32,7 @@ public final class CertificateExpiry {
         }
     }
 
-    /** For a server's own figure, which covers all its stores. It is negative while a store is unusable. */
+    /** Checks the number of days that a server reports for all its stores. The number is negative while a store is unusable. */
     public static void checkDaysLeft(long days, Object subject, Report report) {
         if (days < 0) {
             report.blocker(

@@ -13,7 +13,7 @@ public final class Create2Advice {
 
     private Create2Advice() {}
 
-    /** Reports nothing unless each of the ensemble's members has shown a version that is safe. */
+    /** Reports nothing unless every member of the ensemble has reported a version for which the setting is safe. */
     public static void report(List<Status> servers, int members, Report report) {
         boolean safe = servers.size() >= members
                 && servers.stream()

@@ -3,19 +3,22 @@ package io.paddock.server.doctor.checks;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.flow.MemoryBudget;
 
-/** Derives the heap for a tree from the server's memory budget. */
+/** Computes the heap that a tree needs, from the server's memory budget. */
 public final class HeapNeed {
 
     private static final long STEP_BYTES = 64 << 20;
 
     private HeapNeed() {}
 
-    /** Returns Paddock's default limit on the tree. */
+    /** Returns Paddock's default limit on the tree size, in bytes. */
     public static long treeLimit(long heapBytes, int eventLoops) {
         return new MemoryBudget(heapBytes, heapBytes, eventLoops).treeBytes();
     }
 
-    /** Returns the value for {@code ZK_SERVER_HEAP}: three times the tree as in docs/deploy/sizing.md, and never so little that the server warns. */
+    /**
+     * Returns the value for {@code ZK_SERVER_HEAP}: three times the tree's size, as in docs/deploy/sizing.md, and at least enough that the
+     * server does not warn.
+     */
     public static long megabytes(long treeBytes, int eventLoops) {
         long heapBytes = (3 * treeBytes / STEP_BYTES + 1) * STEP_BYTES;
         while (treeBytes >= SpaceReport.WARN_SHARE * treeLimit(heapBytes, eventLoops)) {

@@ -5,12 +5,12 @@ import io.paddock.server.doctor.report.Report;
 import io.paddock.server.ensemble.Ensemble;
 import java.util.stream.Collectors;
 
-/** Finds the voters whose loss ends the quorum. It asks the ensemble's own quorum rule, so weights and groups count. */
+/** Finds the voters without which there is no quorum. It uses the ensemble's own quorum rule, so it accounts for weights and groups. */
 public final class IndispensableVoters {
 
     private IndispensableVoters() {}
 
-    /** Returns whether there is such a voter. */
+    /** Adds a warning and returns true if there is such a voter. */
     public static boolean report(Ensemble ensemble, Report report) {
         String voters = ensemble.voters().stream()
                 .filter(sid -> !ensemble.decidesWithout(sid))

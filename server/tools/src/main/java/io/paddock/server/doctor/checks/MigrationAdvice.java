@@ -8,7 +8,7 @@ import io.paddock.server.remote.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the way to Paddock from an older ZooKeeper. */
+/** Advises how to migrate to Paddock from an older ZooKeeper version. */
 public final class MigrationAdvice {
 
     private static final String MANUAL = "docs/start/migrate.md";
@@ -44,7 +44,7 @@ public final class MigrationAdvice {
         }
     }
 
-    /** What an operator of this release will notice, as a sentence that follows another. */
+    /** Returns a sentence to append, about the changes that an operator of this version will notice. Empty if there are none. */
     private static String changes(ZooKeeperVersion version) {
         List<String> changes = new ArrayList<>();
         if (version.isBefore3(5, 0)) {

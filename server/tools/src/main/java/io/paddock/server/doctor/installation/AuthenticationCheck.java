@@ -28,7 +28,10 @@ import javax.security.auth.login.LoginException;
 /** Checks authentication providers, the access policy, the session secret and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
 record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
 
-    /** The properties and the loader are those that the server would have. Only trusted properties may apply to this process. */
+    /**
+     * Runs the checks with the server's properties and class loader. The JAAS check temporarily applies those properties to this process,
+     * so it runs only if they are {@code trusted}.
+     */
     static void run(ServerConfig config, Properties properties, boolean trusted, ClassLoader loader, Report report) {
         AuthenticationCheck check = new AuthenticationCheck(config, loader, report);
         check.providers();
@@ -37,7 +40,7 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
         if (!trusted || (!sasl.configured() && !sasl.schemeOn() && !sasl.required() && sasl.peers() == null)) {
             return;
         }
-        // The JDK takes the name of the JAAS file, and the values of ${...} in it, only from system properties.
+        // The JDK reads the name of the JAAS file, and the values of ${...} in it, only from system properties.
         Properties own = System.getProperties();
         Properties merged = new Properties();
         merged.putAll(own);
@@ -71,7 +74,7 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
                         "Provide the class for Paddock's interface, or move clients and ACLs to a built-in scheme and remove the key.");
             }
         }
-        // A custom provider names its scheme only when it runs.
+        // A custom provider's scheme is known only once the provider runs.
         AuthOptions options = config.access().options();
         for (String scheme : allBuiltIn ? new AuthPackets(options).unavailableEnforcedSchemes() : List.<String>of()) {
             report.blocker(
@@ -141,7 +144,7 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
         }
     }
 
-    /** The severity applies if the section is missing; null if it is optional. */
+    /** @param ifMissing the severity if the section is missing; null if the section is optional */
     private void section(String name, Severity ifMissing) throws LoginException {
         JaasSection section = JaasSection.find(name);
         if (section != null) {

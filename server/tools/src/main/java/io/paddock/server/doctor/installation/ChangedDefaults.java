@@ -17,7 +17,7 @@ final class ChangedDefaults {
 
     private ChangedDefaults() {}
 
-    /** The properties are the server's, including those that its configuration file sets. */
+    /** @param properties the server's system properties, including those that its configuration file sets */
     static void report(ServerConfig config, Properties properties, Report report) {
         if (config.admin().httpEnabled() && !config.admin().httpHostGiven()) {
             note(

@@ -34,10 +34,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs the server's own checks of the directories, and its recovery on a {@link ReadOnlyDisk}.
+ * Runs the server's own directory checks, and then its recovery on a {@link ReadOnlyDisk}.
  *
- * <p>A running server appends to the log and purges files meanwhile, which can look like corruption. So a failure counts only if the next attempt
- * fails in the same way, and no file was added or removed in between.
+ * <p>A running server appends to the log and purges files during the check, which can look like corruption. A failure is therefore reported
+ * only if the next attempt fails in the same way, and no file was added or removed in between.
  */
 final class DataCheck {
 
@@ -50,10 +50,10 @@ final class DataCheck {
     private final boolean isRunning;
     private final Report report;
 
-    /** Whether the latest {@link #load} has found a voter that would ask the others before it votes. */
+    /** True if the latest {@link #load} found a voter without data, which would check the other voters before it votes. */
     private boolean isEmptyVoter;
 
-    /** A server that is running holds the lock on its directories itself. */
+    /** @param isRunning true to skip the lock check, because a running server holds the lock on its directories */
     DataCheck(ServerConfig config, boolean isRunning, Report report) {
         this.isRunning = isRunning;
         this.config = config;
@@ -114,7 +114,7 @@ final class DataCheck {
         return null;
     }
 
-    /** Their permissions admit root, but they cannot hold files. */
+    /** Rejects directories in kernel file systems. They look writable to root, but cannot hold files. */
     private void refuseKernelFileSystems() throws IOException {
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {
             Path existing = DataDirs.nearestExisting(directory).toRealPath();
@@ -170,7 +170,7 @@ final class DataCheck {
         DataSize size;
         try {
             size = load();
-        } catch (OutOfMemoryError e) { // The partial tree is garbage now, and this process does nothing else.
+        } catch (OutOfMemoryError e) { // Safe to continue: the partial tree is now garbage.
             size = estimate();
         }
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {
@@ -201,7 +201,7 @@ final class DataCheck {
             }
         }
         isEmptyVoter = state.fresh();
-        if (state.shortened() && !isRunning) { // A running server moves the mark while the log is read.
+        if (state.shortened() && !isRunning) { // A running server advances the mark while we read the log.
             reportWithheldVote(state.lastZxid());
         }
         if (state.statistics().digestMismatches() > 0) {
@@ -218,7 +218,7 @@ final class DataCheck {
         return new DataSize(tree.size(), tree.heapBytes(), TreeSize.of(tree));
     }
 
-    /** The files cannot show what the other voters have, so only an evident copy gets a warning. */
+    /** The local files do not show the other voters' data, so this is a warning only if the data is evidently a copy. */
     private void reportFence(RecoveryId recovery, boolean isCopy) {
         report.add(
                 isCopy ? Severity.WARNING : Severity.NOTE,

@@ -5,6 +5,6 @@ import io.paddock.server.storage.space.TreeSize;
 /**
  * The size of an installation's data.
  *
- * @param heapBytes what counts toward the limit on the tree
+ * @param heapBytes the bytes that count toward the tree size limit
  */
 record DataSize(long znodes, long heapBytes, TreeSize onDisk) {}

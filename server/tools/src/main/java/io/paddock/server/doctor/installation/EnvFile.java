@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 /**
  * Reads the variables of a {@code java.env} or {@code zookeeper-env.sh} without running it.
  *
- * <p>It evaluates unconditional assignments with quotes, {@code $NAME}, {@code ${NAME}} and {@code ${NAME:-default}}. It skips everything else, and
- * returns the numbers of those lines. A substitution that it cannot evaluate counts as empty.
+ * <p>It evaluates unconditional assignments with quotes, {@code $NAME}, {@code ${NAME}} and {@code ${NAME:-default}}. It skips everything
+ * else, and returns the numbers of the skipped lines. A substitution that it cannot evaluate is treated as empty.
  */
 final class EnvFile {
 
-    /** Linux passes no longer variable to a process. Also bounds a file that doubles a variable on each line. */
+    /** Linux's limit on the length of an environment variable. It also bounds memory if a file doubles a variable on each line. */
     private static final int VALUE_CHARS_MAX = 128 << 10;
 
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Za-z_]\\w*+)(\\+?)=");

@@ -23,7 +23,7 @@ public final class InstallationDoctor {
      * Checks the installation that a {@code zoo.cfg} describes.
      *
      * @param directory holds {@code java.env}, {@code zookeeper-env.sh} and {@code logback.xml}
-     * @param sourced whether the script has run the first two, so that the environment has their variables
+     * @param sourced true if the script has already sourced the two environment files, so that the environment contains their variables
      */
     public static Report check(Path file, Path directory, boolean sourced, Map<String, String> environment)
             throws IOException, InterruptedException {
@@ -54,14 +54,14 @@ public final class InstallationDoctor {
             AuthenticationCheck.run(config, properties, trusted, loader, report);
         }
         StoreCheck.run(config, report);
-        // Without groups, the parser has warned of too few voters.
+        // Without groups, the parser has already warned about too few voters.
         if (config.ensemble() != null && !config.ensemble().ensemble().groups().isEmpty()) {
             IndispensableVoters.report(config.ensemble().ensemble(), report);
         }
         OwnServer own = OwnServer.find(file, config, PeerVersionCheck.run(config, properties, report));
         PortCheck.run(accepted.ports(), own != OwnServer.STOPPED, report);
         JvmFileCheck.run(jvm, config, report);
-        if (own != OwnServer.PADDOCK) { // It may run by start-foreground, which needs neither of these files.
+        if (own != OwnServer.PADDOCK) { // A running server may use start-foreground, which needs neither file.
             ScriptFileCheck.run(jvm, config, report);
         }
         DataSize size = new DataCheck(config, own != OwnServer.STOPPED, report).run();

@@ -18,12 +18,12 @@ public final class JvmArguments {
 
     private JvmArguments() {}
 
-    /** The scripts split their variables at white space, and give quotes no meaning. */
+    /** Splits at white space and ignores quotes, as the scripts do with their variables. */
     public static List<String> split(String text) {
         return WORD.matcher(text).results().map(MatchResult::group).toList();
     }
 
-    /** The JVM honors quotes in its own variables. */
+    /** Splits at white space and honors quotes, as the JVM does with its own environment variables. */
     public static List<String> splitQuoted(String text) {
         return splitQuoted(text, false);
     }
@@ -58,7 +58,10 @@ public final class JvmArguments {
         return words;
     }
 
-    /** Appends what follows a backslash in quotes, and returns the index of its last character. Before a line break, the backslash joins two lines. */
+    /**
+     * Appends the escape sequence after a backslash in quotes, and returns the index of its last character. A backslash before a line break
+     * joins the two lines.
+     */
     private static int unescape(String text, int at, StringBuilder word) {
         char c = text.charAt(at);
         if (c == '\n' || c == '\r') {
@@ -69,7 +72,10 @@ public final class JvmArguments {
         return at;
     }
 
-    /** Replaces each {@code @FILE} and then each {@code -XX:VMOptionsFile=FILE} with the file's arguments. An unreadable file stays. Adds the files that it has read to the sources. */
+    /**
+     * Replaces each {@code @FILE} and then each {@code -XX:VMOptionsFile=FILE} with the file's arguments. An argument that names an
+     * unreadable file is left unchanged. Adds each file that was read to {@code sources}.
+     */
     public static List<String> expandFiles(List<String> arguments, List<Path> sources) {
         return expand(expand(arguments, "@", sources), OPTIONS_FILE, sources);
     }
@@ -91,7 +97,7 @@ public final class JvmArguments {
         return expanded;
     }
 
-    /** The JVM knows no byte order mark, so the text keeps it. */
+    /** Returns null if the file is unreadable. Keeps a byte order mark, because the JVM does not strip it either. */
     private static String tryRead(String file) {
         try {
             Path path = Path.of(file);

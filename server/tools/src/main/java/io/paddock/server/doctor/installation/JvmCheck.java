@@ -21,15 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks the server's Java whether it starts with the server's flags. A server with these flags may be running, so the question has two steps.
+ * Tests whether the server's Java starts with the server's flags. The test has two steps, to avoid disturbing a running server with these flags.
  *
  * <ol>
- *   <li>The JVM parses the flags and exits. Only {@code -Xlog} acts while it is parsed, so its file is replaced.
+ *   <li>The JVM parses the flags and exits. Only {@code -Xlog} has a side effect during parsing, so its file is replaced.
  *   <li>The JVM starts and loads the server's main class without running it. It gets no flag whose value is text, because such a value may name a file
  *       or a command. It runs in a temporary directory, which receives any file with a default name.
  * </ol>
  *
- * <p>Neither step gets an agent, or a property that starts one. {@link JvmFileCheck} checks the files that the JVM did not see.
+ * <p>Neither step passes an agent, or a property that starts one. {@link JvmFileCheck} checks the files of the omitted flags.
  */
 record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
 
@@ -39,14 +39,14 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
 
     private static final Pattern JAVA_VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"((\\d{1,4})[^\"]*)");
 
-    /** Other properties mean nothing to the JVM, or start the JMX agent, and may hold secrets. */
+    /** Agents and most properties. These properties are irrelevant to the JVM or start the JMX agent, and they may hold secrets. */
     private static final Pattern NEVER_PASSED =
             Pattern.compile("(?s)(-javaagent:|-agentlib:|-agentpath:|-Xrun|-D(?!java\\.)).*");
 
     private static final Pattern ONLY_PARSED = Pattern.compile(
             "(?s)(-D(?!java\\.security\\.manager=allow$)|-Xlog|-Xshare:dump|-XX:\\+AutoCreateSharedArchive|-XX:(?![+-]|\\w+=-?[\\d.]+[kmgtKMGT]?$)"
-                    // These take the running server's memory, open a socket, wait, or write outside the working
-                    // directory.
+                    // These flags compete for the running server's memory, open a socket, wait, or write outside the
+                    // working directory.
                     + "|-XX:\\+(AlwaysPreTouch|UseLargePages|UseHugeTLBFS|UseSHM|ManagementServer|StartAttachListener|PauseAt|Dump)).*");
 
     /** Lines that the JVM adds to every failure, or that it also prints when it starts. */
@@ -54,13 +54,13 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
             "Picked up .*|Error: Could not create the Java.*|Error: A fatal exception.*|Error occurred during init.*"
                     + "|Caused by: .*|.* VM warning: .*|\\[.*\\[(warning|info) *].*|");
 
-    /** Returns the JVM's reason to refuse the flags, or null. */
+    /** Launches a JVM, and returns its reason for rejecting the flags, or null if it accepts them. */
     private interface Step {
         String failure(List<String> flags) throws IOException, InterruptedException;
     }
 
     static void run(ServerJvm jvm, boolean trusted, Report report) throws InterruptedException {
-        // For an old Java, the Java of this process tells which flags an upgrade would break.
+        // If JAVA_HOME is too old, test with this process's Java, to find the flags that an upgrade would break.
         Path home =
                 isTooOld(jvm.variable("JAVA_HOME"), report) ? Path.of(System.getProperty("java.home")) : jvm.javaHome();
         if (!trusted) {
@@ -69,7 +69,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
         try {
             Path scratch = Files.createTempDirectory("paddock-doctor");
             try {
-                new JvmCheck(jvm, scratch, report).ask(home.resolve("bin/java").toAbsolutePath());
+                new JvmCheck(jvm, scratch, report).checkFlags(home.resolve("bin/java").toAbsolutePath());
             } finally {
                 try (Stream<Path> files = Files.walk(scratch)) {
                     files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
@@ -101,7 +101,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
         }
     }
 
-    private void ask(Path java) throws IOException, InterruptedException {
+    private void checkFlags(Path java) throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>();
         for (String flag : jvm.flags()) {
             if (JvmArguments.namesFile(flag)) {
@@ -111,14 +111,17 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
                 flags.add(JvmFileCheck.withLogFile(flag, scratch.resolve("log")));
             }
         }
-        // The JVM reads this variable last, and exits at this flag.
-        if (removeRefused(flags, some -> launch(java, some, null, Map.of("_JAVA_OPTIONS", "-Xinternalversion")))) {
+        // Step 1: the JVM reads _JAVA_OPTIONS last, and exits when it parses -Xinternalversion.
+        if (removeRefused(flags, subset -> launch(java, subset, null, Map.of("_JAVA_OPTIONS", "-Xinternalversion")))) {
             flags.removeIf(ONLY_PARSED.asMatchPredicate());
-            removeRefused(flags, some -> start(java, some));
+            removeRefused(flags, subset -> start(java, subset));
         }
     }
 
-    /** The JVM stops at its first problem. This method reports and removes one flag after the other, and returns whether the rest passes. */
+    /**
+     * Reports and removes the rejected flags one by one, because the JVM stops at its first problem. Returns true if the remaining flags
+     * pass.
+     */
     private boolean removeRefused(List<String> flags, Step step) throws IOException, InterruptedException {
         for (int i = 0; i < REFUSED_FLAGS_MAX; i++) {
             String failure = step.failure(flags);
@@ -132,7 +135,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
             }
             String flag = flags.remove(index);
             if (index > 0 && !flag.startsWith("-") && flags.get(index - 1).matches("--[^=]+")) {
-                flags.remove(index - 1); // The option whose value it was.
+                flags.remove(index - 1); // The removed flag was this option's value.
             }
             String remedy =
                     "Correct or remove " + (flag.matches("-X(?!log).*") ? flag.split("=", 2)[0] : "the flag") + "."
@@ -140,7 +143,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
                                     ? " For a garbage collection log, use -Xlog:gc*:file=PATH."
                                     : "")
                             + (flag.matches("-Xm[sx].*") ? " ZK_SERVER_HEAP sets -Xmx, in MB." : "");
-            if (failure.startsWith("Unrecognized") && !failure.contains("=")) { // No value can correct it.
+            if (failure.startsWith("Unrecognized") && !failure.contains("=")) { // The flag itself is unknown.
                 report.blocker(Check.ENVIRONMENT, SUBJECT, message(failure), remedy);
             } else {
                 jvm.reportRefusal(SUBJECT, message(failure), remedy, report);
@@ -149,7 +152,10 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
         return false;
     }
 
-    /** Many failures name no flag. Returns the last index of the shortest prefix that fails in the same way, or -1 if Java fails without flags. */
+    /**
+     * Finds the offending flag by binary search, because many error messages do not name it. Returns the last index of the shortest prefix
+     * that fails in the same way, or -1 if Java fails without any flags.
+     */
     private static int indexOfCause(String failure, List<String> flags, Step step)
             throws IOException, InterruptedException {
         int low = 0;
@@ -168,7 +174,8 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
     private String start(Path java, List<String> flags) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(flags);
         if (flags.contains("-XX:+UseZGC")) {
-            // ZGC allocates the initial heap at once. So another collector judges the size, and ZGC gets a small heap.
+            // ZGC allocates the initial heap immediately. So validate the heap size with another collector, and give
+            // ZGC a small heap.
             String failure = start(
                     java,
                     flags.stream()
@@ -183,7 +190,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
         return launch(java, all, scratch, Map.of("CLASSPATH", System.getProperty("java.class.path")));
     }
 
-    /** Returns the JVM's reason, or null if it exits with 0. The directory is null for that of this process. */
+    /** Returns the JVM's error message, or null if it exits with 0. A null directory means this process's working directory. */
     private String launch(Path java, List<String> flags, Path directory, Map<String, String> variables)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(java.toString(), "--dry-run"));
@@ -217,7 +224,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
         return reason.isEmpty() ? "exit code " + process.exitValue() : reason;
     }
 
-    /** A password with a space falls apart, and Java quotes the rest as a class name. */
+    /** Hides password fragments. The scripts split a password that contains a space, and Java then prints the second part as a class name. */
     private String message(String failure) {
         String shown = failure;
         boolean inSecret = false;

@@ -21,10 +21,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the files without which the JVM does not start, and which {@link JvmCheck} must keep from it: logs, agents and JMX passwords. */
+/** Checks the files that the JVM needs to start, but that {@link JvmCheck} does not pass to it: logs, agents and JMX passwords. */
 record JvmFileCheck(ServerJvm jvm, ServerConfig config, Report report) {
 
-    /** On Windows, the colon of a drive does not end the file's name. */
+    /** On Windows, the colon after a drive letter is part of the file name. */
     private static final String DRIVE = Platform.WINDOWS ? "(?:(?:file=)?[A-Za-z]:(?=[\\\\/]))?" : "";
 
     /** The groups are the text before the file, the file, and the text after it. */
@@ -167,7 +167,7 @@ record JvmFileCheck(ServerJvm jvm, ServerConfig config, Report report) {
         }
     }
 
-    /** The JMX agent's rule on Windows. It makes no exception for administrators. */
+    /** Returns true if the ACL allows only the owner. This is the JMX agent's rule on Windows, which makes no exception for administrators. */
     static boolean allowsOnly(UserPrincipal owner, List<AclEntry> acl) {
         return acl.stream()
                 .allMatch(entry ->

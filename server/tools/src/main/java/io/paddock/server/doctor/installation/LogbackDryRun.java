@@ -55,13 +55,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Lets Logback apply a {@code logback.xml} to loggers of its own, so that the doctor need not copy Logback's rules for variables, includes, conditions
- * and references. It writes no file, fetches no URL and runs none of the operator's classes: each appender is a stand-in that discards its lines.
- * Used once, by one thread.
+ * Lets Logback apply a {@code logback.xml} to a separate logger context, so that the doctor need not reimplement Logback's rules for
+ * variables, includes, conditions and references. It writes no file, fetches no URL and runs none of the operator's classes: each appender
+ * is replaced by a stub that discards its output. Used once, by one thread.
  */
 final class LogbackDryRun {
 
-    /** These elements would act on this process or beyond it. The first one would print Logback's status, and watch the file. */
+    /** These elements would have side effects in or outside this process. The first would print Logback's status and watch the file. */
     private static final List<Class<? extends Model>> NOT_APPLIED = List.of(
             ConfigurationModel.class,
             ConversionRuleModel.class,
@@ -76,7 +76,7 @@ final class LogbackDryRun {
             SiftModel.class,
             StatusListenerModel.class);
 
-    /** Ends a file that includes itself. */
+    /** Stops the recursion if a file includes itself. */
     private static final int INCLUDES_MAX = 100;
 
     private final LoggerContext loggers = new LoggerContext();
@@ -93,7 +93,7 @@ final class LogbackDryRun {
     /**
      * Applies the file.
      *
-     * @param properties what the server's JVM would offer for {@code ${name}}
+     * @param properties the values that {@code ${name}} would have in the server's JVM
      * @param resources finds a file on the server's class path, or returns null
      * @throws JoranException if the file is unreadable or not XML
      */
@@ -124,7 +124,7 @@ final class LogbackDryRun {
         return includedFiles.get(element);
     }
 
-    /** The elements that could change the result, but need the network or a class of the operator. */
+    /** Returns the elements that could change the result, but were skipped because they need the network or one of the operator's classes. */
     List<Model> unevaluated() {
         return List.copyOf(unevaluated);
     }
@@ -138,12 +138,12 @@ final class LogbackDryRun {
         return ((Map<?, ?>) interpretation().getObjectMap().get(JoranConstants.APPENDER_BAG)).containsKey(appender);
     }
 
-    /** Replaces the variables. */
+    /** Returns the text with its variables substituted. */
     String value(String text) {
         return text == null ? "" : interpretation().subst(text.strip());
     }
 
-    /** Empty if the element names no class. */
+    /** Returns an empty string if the element names no class. */
     String className(ComponentModel element) {
         return interpretation().getImport(value(element.getClassName()));
     }
@@ -189,8 +189,8 @@ final class LogbackDryRun {
             processor.addHandler(
                     AppenderModel.class,
                     (logs, state) ->
-                            state.peekObject() instanceof Appender ? new NOPModelHandler(logs) : new StandIn(logs));
-            // Any other parent is a stand-in or the context, whose children could open files.
+                            state.peekObject() instanceof Appender ? new NOPModelHandler(logs) : new StubAppenderHandler(logs));
+            // Any other parent is a stub appender or the context, whose child elements could open files.
             processor.addHandler(
                     ImplicitModel.class,
                     (logs, state) -> state.peekObject() instanceof PropertyCondition
@@ -200,8 +200,8 @@ final class LogbackDryRun {
         }
     }
 
-    private static final class StandIn extends AppenderModelHandler<Object> {
-        StandIn(Context context) {
+    private static final class StubAppenderHandler extends AppenderModelHandler<Object> {
+        StubAppenderHandler(Context context) {
             super(context);
         }
 

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Reports what the server's Logback would skip in a {@code logback.xml}, and whether a log and an audit log remain. Used once, by one thread. */
+/**
+ * Reports the elements of a {@code logback.xml} that the server's Logback would skip, and checks that the server's log and the audit log
+ * would still be written. Used once, by one thread.
+ */
 final class LogbackFileCheck {
 
     /** Logback appends this to the name of a variable that has no value. */
@@ -31,7 +34,7 @@ final class LogbackFileCheck {
     private final ClassLoader loader;
     private final Report report;
 
-    /** The names of the appenders that are referred to but not created, with the file of the first reference. */
+    /** The appenders that are referenced but never created, each with the file of its first reference. */
     private final Map<String, File> lostAppenders = new LinkedHashMap<>();
 
     /** True after a finding that may be the cause of lost appenders. */
@@ -135,7 +138,7 @@ final class LogbackFileCheck {
         }
     }
 
-    /** A relative path depends on the server's working directory, which is unknown. */
+    /** Checks only absolute paths. A relative path depends on the server's working directory, which is unknown. */
     private void checkLogFile(AppenderModel appender, File file) {
         for (Model child : appender.getSubModels()) {
             File log = new File("file".equalsIgnoreCase(child.getTag()) ? run.value(child.getBodyText()) : "");
@@ -173,7 +176,7 @@ final class LogbackFileCheck {
                         : "Give each appender its own file and fileNamePattern. Unused appenders count too.");
     }
 
-    /** Returns null if both logs are written. */
+    /** Returns the name of a log that would not be written, or null if both the server's log and the audit log are written. */
     private String unwrittenLog() {
         Logger server = run.loggers().getLogger(LogFallback.SERVER_LOGGER);
         if (!LogFallback.hasAppender(server) || server.getEffectiveLevel().equals(Level.OFF)) {

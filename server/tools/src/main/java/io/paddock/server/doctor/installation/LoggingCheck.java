@@ -76,7 +76,7 @@ final class LoggingCheck {
         return url != null && url.getProtocol().equals("file") ? fileOf(url.toString()) : null;
     }
 
-    /** Java also opens a {@code file:} URL that is relative, or has spaces. */
+    /** Converts a {@code file:} URL to a file. Also accepts a URL that is relative or contains spaces, as Java does. */
     static File fileOf(String url) {
         try {
             return new File(URI.create(url));

@@ -12,7 +12,7 @@ import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import java.io.IOException;
 
-/** Recognizes healthy data that has no snapshot yet, as ZooKeeper 3.4 leaves it for its first 50,000 writes or more. */
+/** Recognizes valid data that has logs but no snapshot yet. ZooKeeper 3.4 writes its first snapshot only after at least 50,000 writes. */
 public final class LogsOnly {
 
     public static final String FINDING =

@@ -9,13 +9,13 @@ import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
 import java.util.List;
 
-/** Compares an edited server list with the lists of the running servers, before a restart puts it into force. */
+/** Compares an edited server list with the lists of the running servers, before a restart activates it. */
 final class MemberListCheck {
 
     private MemberListCheck() {}
 
     static void run(EnsembleConfig config, List<Status> servers, Probe probe, Report report) {
-        if (config.files() != null) { // With dynamic reconfiguration, a server takes the newer list from the others.
+        if (config.files() != null) { // With dynamic reconfiguration, a server adopts the newer list.
             return;
         }
         Ensemble configured = config.ensemble();

@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Whether the server of a configuration is running. If it is, ports in use and locked directories are no problem. */
+/** Whether the server of the checked configuration is running. If it is, ports in use and locked directories are expected. */
 enum OwnServer {
     STOPPED,
-    /** A ZooKeeper that is to be replaced, or a server that does not tell its product. */
+    /** A ZooKeeper server that is to be replaced, or a server whose product is unknown. */
     RUNNING,
     PADDOCK;
 
@@ -27,7 +27,7 @@ enum OwnServer {
     /** The end of a server's command line in {@code /proc}. */
     private static final Pattern COMMAND = Pattern.compile("(?:QuorumPeerMain|ZooKeeperServerMain)\0([^\0]+)\0$");
 
-    /** The port is null if it could not be asked. */
+    /** @param port null if the client port could not be queried */
     static OwnServer find(Path file, ServerConfig config, OwnPort port) {
         if (port != null && port.status().isPaddock()) {
             return hasProcess(file) || hasSameData(config, port) ? PADDOCK : STOPPED;
@@ -37,7 +37,10 @@ enum OwnServer {
         return responds || hasProcess(file) ? RUNNING : STOPPED;
     }
 
-    /** The server may run in another container, where this process cannot see it. */
+    /**
+     * Compares the responding server's data directory with this one. Needed because the server may run in another container, where its
+     * process is invisible.
+     */
     private static boolean hasSameData(ServerConfig config, OwnPort port) {
         DataDirs directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());

@@ -19,17 +19,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 
-/** Asks this server and the other members for their release. No file records it. */
+/** Queries this server and the other members for their versions, which no file records. */
 final class PeerVersionCheck {
 
     private static final String REMEDY = "While the servers run, run zkDoctor.sh with their connect string.";
 
-    /** The response of this server's own client port, and the means to ask it more. */
+    /** The status of this server's own client port, and the probe for further queries. */
     record OwnPort(Probe probe, Status status) {}
 
     private PeerVersionCheck() {}
 
-    /** Returns what listens on this server's own client port, or null if that port could not be asked. */
+    /** Returns the status of this server's own client port, or null if that port could not be queried. */
     static OwnPort run(ServerConfig config, Properties properties, Report report) throws InterruptedException {
         boolean tls = config.listen().clientAddress() == null;
         InetSocketAddress own =

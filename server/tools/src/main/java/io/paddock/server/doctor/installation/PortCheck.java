@@ -15,15 +15,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks the operating system whether the server could bind its ports.
+ * Checks whether the server could bind its ports.
  *
- * <p>It binds a socket with {@code SO_REUSEADDR} and never listens. So no client can connect, and on Linux a server can bind the same port meanwhile.
+ * <p>It binds a socket with {@code SO_REUSEADDR} and never listens. No client can connect to that socket, and on Linux a server can bind
+ * the same port in the meantime.
  */
 final class PortCheck {
 
     private PortCheck() {}
 
-    /** A running server has its ports itself, so only its addresses are checked. */
+    /** If the server is running, it already holds its ports, so only its addresses are checked. */
     static void run(List<ListeningPort> ports, boolean isRunning, Report report) {
         Map<ListeningPort, String> failures = new LinkedHashMap<>();
         for (ListeningPort port : ports) {

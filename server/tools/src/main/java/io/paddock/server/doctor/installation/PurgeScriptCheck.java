@@ -15,8 +15,8 @@ import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import java.io.IOException;
 
 /**
- * Reports when a script that keeps the newest logs can delete a log that the next start needs. The doctor cannot see such a script. So the
- * findings are only notes if the operator has turned on autopurge, which makes a script unlikely.
+ * Warns if a purge script that keeps only the newest logs could delete a log that the next start needs. The doctor cannot detect such a
+ * script. If the operator has enabled autopurge, a script is unlikely, so the findings are only notes.
  */
 final class PurgeScriptCheck {
 
@@ -25,7 +25,7 @@ final class PurgeScriptCheck {
 
     private PurgeScriptCheck() {}
 
-    /** The size is null if there is no usable data. */
+    /** @param size null if there is no usable data */
     static void run(ServerConfig config, DataSize size, Report report) {
         boolean autopurges = config.purge().asked() && config.purge().isOn();
         Severity severity = autopurges ? Severity.NOTE : Severity.WARNING;

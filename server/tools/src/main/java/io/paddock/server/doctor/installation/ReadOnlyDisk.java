@@ -39,7 +39,7 @@ public class ReadOnlyDisk implements Disk {
         return real.size(file);
     }
 
-    /** A missing directory is empty, as after the server has created it. */
+    /** Treats a missing directory as empty, as it would be after the server has created it. */
     @Override
     public List<String> list(Path directory) throws IOException {
         return Files.notExists(directory) ? List.of() : real.list(directory);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Keeps root from using a Java or JVM flags that another user has chosen, because both can run code. */
+/** Prevents root from using a Java installation or JVM flags that another user controls, because both can run arbitrary code. */
 final class RootTrust {
 
     private static final int LINKS_MAX = 40;
@@ -41,7 +41,7 @@ final class RootTrust {
         try {
             List<Path> paths = new ArrayList<>(jvm.sources());
             for (String flag : jvm.flags()) {
-                // Class paths and module paths. JvmCheck starts no JVM with the other flags that name files.
+                // Check class paths and module paths. JvmCheck starts no JVM with the other flags that name files.
                 if (!flag.matches("(?s)-(D|XX:|Xlog|Xrun|javaagent|agent).*")) {
                     Stream.of(flag.split("[=:]"))
                             .filter(part -> part.contains("/") && !part.matches("(?s)(-|@|java\\.|jdk\\.).*"))

@@ -22,7 +22,7 @@ final class ScriptFileCheck {
         }
         Path dataDir = config.storage().dataDir();
         if (jvm.variable("ZOOPIDFILE").isEmpty() && !Files.isDirectory(dataDir)) {
-            return; // The check of the data reports a directory that cannot be created.
+            return; // DataCheck reports a directory that cannot be created.
         }
         Path pidFile = Path.of(jvm.variable("ZOOPIDFILE", dataDir + "/zookeeper_server.pid"))
                 .toAbsolutePath();

@@ -45,7 +45,7 @@ public final class ServerJvm {
         }
     }
 
-    /** Reads the environment files of the directory on top of the environment, unless the script has run them already. */
+    /** Applies the directory's environment files on top of the environment, unless the script has already sourced them. */
     static ServerJvm read(Path directory, boolean sourced, Map<String, String> environment, Report report) {
         ServerJvm jvm = new ServerJvm(environment);
         jvm.variables.put("ZOOCFGDIR", directory.toString());
@@ -56,7 +56,7 @@ public final class ServerJvm {
         return jvm;
     }
 
-    /** In the order in which the JVM reads them. */
+    /** Collects the flags in the order in which the JVM reads them. */
     private void collectFlags() {
         List<String> given = new ArrayList<>();
         given.addAll(JvmArguments.splitQuoted(variable("JAVA_TOOL_OPTIONS")));
@@ -124,7 +124,7 @@ public final class ServerJvm {
                 .anyMatch(line -> !line.strip().startsWith("#") && line.contains("/" + file.getFileName()));
     }
 
-    /** Reports that the server would not start. That is uncertain if a line of the environment files was not evaluated. */
+    /** Reports that the server would not start. This is only a warning if a line of the environment files was not evaluated. */
     void reportRefusal(Object subject, String message, String remedy, Report report) {
         report.add(
                 complete ? Severity.BLOCKER : Severity.WARNING,
@@ -134,7 +134,7 @@ public final class ServerJvm {
                 complete ? remedy : remedy + " A line that needs a shell may correct it: add --source-env to be sure.");
     }
 
-    /** Returns the directory of the server's log, or null if the script has not named the installation. */
+    /** Returns the directory of the server's log, or null if neither {@code ZOO_LOG_DIR} nor {@code ZOOKEEPER_PREFIX} is set. */
     Path logDirectory() {
         String prefix = variable("ZOOKEEPER_PREFIX");
         String directory = variable("ZOO_LOG_DIR", prefix.isEmpty() ? "" : prefix + "/logs");
@@ -162,7 +162,10 @@ public final class ServerJvm {
         return properties;
     }
 
-    /** Returns the variables and, on top of them, the system properties with those that {@code zkServer.sh} sets for the log. */
+    /**
+     * Returns the values that Logback could substitute: the environment variables, overridden by the system properties. These include the
+     * log properties that {@code zkServer.sh} sets.
+     */
     Map<String, String> logProperties() {
         Map<String, String> all = new HashMap<>(variables);
         if (logDirectory() != null) {

@@ -24,7 +24,7 @@ final class SpaceCheck {
 
     private SpaceCheck() {}
 
-    /** The size is null if there is no usable data. */
+    /** @param size null if there is no usable data */
     static void run(ServerConfig config, DataSize size, long heapBytes, Report report) {
         if (size != null) {
             checkHeap(config, size, heapBytes, report);

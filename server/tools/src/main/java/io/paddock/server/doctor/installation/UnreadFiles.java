@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds settings that a distribution's own scripts give to ZooKeeper, and that Paddock's scripts would lose. */
+/** Finds settings that a distribution's own scripts pass to ZooKeeper, but that Paddock's scripts would not read. */
 final class UnreadFiles {
 
     private static final String SHELL_FILES = "environment|.*\\.env|.*[-.]env\\.sh";
@@ -75,7 +75,10 @@ final class UnreadFiles {
         }
     }
 
-    /** A flag that the server also gets is not lost, whatever its value there. The scripts always set a heap, so that one must be large enough. */
+    /**
+     * Returns true if the server would not get this flag, with any value. The scripts always set a heap size, so a heap flag is lost only
+     * if it is larger than the server's.
+     */
     private static boolean isLost(String flag, ServerJvm jvm) {
         long heapBytes = ServerJvm.heapBytes(List.of(flag));
         if (heapBytes > 0) {
@@ -85,7 +88,7 @@ final class UnreadFiles {
                 && jvm.flags().stream().noneMatch(given -> withoutValue(given).equals(withoutValue(flag)));
     }
 
-    /** A value may be a secret. */
+    /** Strips the flag's value, which may be a secret. */
     private static String withoutValue(String flag) {
         return flag.replaceFirst("(?s)=.*", "");
     }

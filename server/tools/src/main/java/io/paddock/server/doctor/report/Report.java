@@ -25,7 +25,7 @@ public final class Report {
     private final Map<String, Long> figures = new LinkedHashMap<>();
     private final List<String> summary = new ArrayList<>();
 
-    /** The target is the file or the connect string. */
+    /** @param target the file or the connect string that is checked */
     public Report(String target) {
         this.target = target;
     }
@@ -47,12 +47,12 @@ public final class Report {
         skipped.add(new Skipped(check, withoutSecrets(subject), withoutSecrets(reason), remedy));
     }
 
-    /** Adds a sentence that describes the target and is no problem. */
+    /** Adds an informational sentence about the target. */
     public void describe(String sentence) {
         summary.add(withoutSecrets(sentence));
     }
 
-    /** Adds a number for scripts. */
+    /** Adds a named number to the JSON output. */
     public void figure(String name, long value) {
         figures.put(name, value);
     }

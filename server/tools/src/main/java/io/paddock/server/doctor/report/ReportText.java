@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Formats a report for people. */
+/** Formats a report as human-readable text. */
 public final class ReportText {
 
     /** File names, znode names and responses could otherwise forge a line or control the terminal. */

@@ -4,11 +4,11 @@ import java.util.Locale;
 
 /** How urgent a finding is, worst first. The worst finding decides the exit code. */
 public enum Severity {
-    /** The server would not start or would lose a function, or the ensemble is failing now. */
+    /** The server would not start or would lose a feature, or the ensemble is failing now. */
     BLOCKER(2),
     /** The service works, but is at risk. */
     WARNING(1),
-    /** No action may be needed. */
+    /** Informational; action may not be needed. */
     NOTE(0);
 
     private final int exitCode;

@@ -1,2 +1,2 @@
-/** What the doctor found and what it could not check, as text and as JSON. */
+/** The doctor's findings and skipped checks, and their text and JSON formats. */
 package io.paddock.server.doctor.report;

@@ -24,7 +24,10 @@ record DataComparison(Probe probe, Report report) {
     private static final int ROUNDS_MAX = 10;
     private static final long POLL_MS = 100;
 
-    /** {@code srvr} reads the zxid and the count at different moments. So a difference counts only if nothing moves for this many rounds. */
+    /**
+     * {@code srvr} reads the zxid and the count at different moments, so a difference is reported only if it is stable for this many
+     * rounds.
+     */
     private static final int ROUNDS_TO_CONFIRM = 4;
 
     private static final Pattern DIGEST = Pattern.compile("(?m)^([0-9a-f]{1,16}): (-?\\d{1,19})$");
@@ -40,7 +43,7 @@ record DataComparison(Probe probe, Report report) {
                 && servers.stream().filter(RunningServer::isLeader).count() <= 1) {
             DataComparison comparison = new DataComparison(probe, report);
             comparison.compareCounts(members.stream().map(Status::server).toList());
-            // A ZooKeeper without digests would take the unknown command for a length.
+            // A ZooKeeper version without digests would parse the unknown command as a packet length.
             comparison.compareDigests(members.stream()
                     .filter(status -> status.version()
                             .filter(ZooKeeperVersion::hasDigests)
@@ -114,7 +117,7 @@ record DataComparison(Probe probe, Report report) {
                         Check.DATA, server, e.getMessage() + " Its digest was not compared.", Probe.remedy("hash", e));
             }
         }
-        // Each server is compared at the newest zxid that it shares with another.
+        // Compare each server at the newest zxid that it shares with another server.
         List<Server> uncompared = new ArrayList<>(responded);
         byZxid.descendingMap().forEach((zxid, digests) -> {
             if (digests.size() > 1 && uncompared.removeAll(digests.keySet())) {

@@ -136,7 +136,8 @@ public final class EnsembleDoctor {
                 reportDown(status, serving.isEmpty() ? Severity.BLOCKER : Severity.WARNING);
                 continue;
             }
-            // A guessed port may be wrong, and an address of the ensemble's own network may be out of reach from here.
+            // A guessed port may be wrong, and an address in the ensemble's internal network may be unreachable from
+            // here.
             Peer peer = found.ensemble().peer(member.id());
             boolean isConfigured = (probe.tls() != null ? peer.secureClient() : peer.client()) != null;
             if (member.isRunning() || (isConfigured && status.outcome() == Outcome.REFUSED)) {
@@ -166,7 +167,7 @@ public final class EnsembleDoctor {
         report.add(severity, Check.AVAILABILITY, status.server(), status.problem(), remedy);
     }
 
-    /** Returns the heap that the scanned znodes take in Paddock. */
+    /** Scans the znodes, and returns the heap in bytes that they need in Paddock. */
     private long scan(RunningServer server) throws IOException, InterruptedException {
         ZnodeChecks checks = new ZnodeChecks(settings.maxBufferBytes());
         try (Client client = settings.builder(

@@ -26,7 +26,7 @@ final class MembershipCheck {
 
     private MembershipCheck() {}
 
-    /** The members are null if they are unknown, or the server is standalone. */
+    /** @param members null if the member list is unknown, or the server is standalone */
     static void run(List<RunningServer> servers, Ensemble members, Report report) {
         for (String key : SHARED_KEYS) {
             compare(servers, key, server -> server.conf().get(key), report);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The responses of one serving server. A map is empty if the server does not allow its command.
+ * The responses of one serving server. A map is empty if the server does not allow the corresponding four-letter command.
  *
  * @param members null if {@code conf} is not allowed, or the server is standalone
  * @param space the response to Paddock's {@code used}; empty for ZooKeeper
@@ -83,7 +83,7 @@ record RunningServer(
         return member.isDrained() || metric("server_drained") == 1;
     }
 
-    /** False for ZooKeeper, and for the Paddock releases that have neither space limits nor pages of children. */
+    /** False for ZooKeeper, and for Paddock releases that have neither space limits nor paged child lists. */
     boolean reportsSpace() {
         return !space.resources().isEmpty();
     }

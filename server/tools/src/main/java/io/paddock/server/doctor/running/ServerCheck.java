@@ -28,7 +28,7 @@ record ServerCheck(RunningServer server, Report report) {
     private static final String DISK_REMEDY =
             "Purge old snapshots, or enlarge the disk. See docs/runbooks/disk-full.md.";
 
-    /** The size of the tree comes from the scan, and is 0 without one. */
+    /** @param scannedTreeBytes the size of the tree according to the scan; 0 if there was no scan */
     void run(Probe probe, long scannedTreeBytes) {
         MigrationAdvice.report(server.status(), report);
         if (server.status().mode() == Mode.READ_ONLY) {
@@ -55,7 +55,7 @@ record ServerCheck(RunningServer server, Report report) {
         checkCertificates(probe);
     }
 
-    /** Says what the client port does not show. */
+    /** Reports the checks that cannot be done through the client port. */
     static void reportUnobservable(List<RunningServer> servers, Probe probe, Report report) {
         String remedy = "Run zkDoctor.sh with the zoo.cfg on each server.";
         if (!servers.stream().allMatch(RunningServer::reportsSpace)) {
@@ -74,7 +74,7 @@ record ServerCheck(RunningServer server, Report report) {
     }
 
     private void checkFsync() {
-        // The Prometheus provider changes the names.
+        // The Prometheus metrics provider uses different names.
         double count = server.metric("cnt_fsynctime", "fsynctime_count");
         double meanMs = server.metric("sum_fsynctime", "fsynctime_sum") / count;
         if (count >= FSYNC_SAMPLES_MIN && meanMs > FSYNC_MS_MAX) {
@@ -117,7 +117,10 @@ record ServerCheck(RunningServer server, Report report) {
         }
     }
 
-    /** ZooKeeper reports no live heap. It needs more for a tree than Paddock does, so Paddock's limit is a lower bound. */
+    /**
+     * ZooKeeper does not report its live heap. It needs more heap for a tree than Paddock does, so a tree near Paddock's limit is also too
+     * large for ZooKeeper.
+     */
     private void checkZooKeeperHeap(long scannedTreeBytes) {
         String heap = server.environment().getOrDefault("os.memory.max", "");
         if (!heap.matches("\\d{1,9}MB")) {

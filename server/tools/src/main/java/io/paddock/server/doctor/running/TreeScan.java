@@ -21,9 +21,10 @@ import java.util.function.Consumer;
 /**
  * Reads the stat of every znode, the child list of every parent and the top-level ACLs. It never reads data. Used once, by one thread.
  *
- * <p>ZooKeeper builds each response in its heap, however many are waiting to be sent. So each request is charged its path and its largest possible
- * response, and the charges in flight stay within {@link #BYTES_IN_FLIGHT_MAX}. A request that costs more is sent alone. A stat has a fixed size. No
- * server tells the size of a child list or an ACL beforehand, so each counts as {@code jute.maxbuffer}, or as the largest response so far if that is more.
+ * <p>ZooKeeper builds each response in its heap, no matter how many are waiting to be sent. Each request is therefore charged the size of
+ * its path and of its largest possible response, and the total in flight stays within {@link #BYTES_IN_FLIGHT_MAX}. A request that costs
+ * more is sent on its own. A stat has a fixed size. The size of a child list or an ACL is not known in advance, so each is charged
+ * {@code jute.maxbuffer}, or the largest response so far if that is more.
  *
  * <p>The scan is depth-first, so its memory grows with the child lists along one path and not with the tree.
  */
@@ -34,13 +35,13 @@ final class TreeScan {
     /** About half of ZooKeeper's default {@code globalOutstandingLimit}, at which it throttles all clients. */
     private static final int REQUESTS_IN_FLIGHT_MAX = 512;
 
-    /** The headers of a request and its response, and a stat. */
+    /** The size of a request header, a response header and a stat. */
     private static final int STAT_BYTES = 128;
 
-    /** The estimate for one name in the response to a long child list. */
+    /** The estimated size of one name in a long child list. */
     private static final int USUAL_NAME_BYTES = 64;
 
-    /** The heap of this process for one name of a child list: its string, and its share of the response. */
+    /** The heap that this process needs for one child name: its string, and its share of the response. */
     private static final int HELD_NAME_BYTES = 128;
 
     private static final int TOP_LEVEL_ACLS_MAX = 10_000;
@@ -50,12 +51,12 @@ final class TreeScan {
     /** The children from index {@code next} on, whose stat is still to be read. */
     private record Names(String parent, List<String> names, int next) implements Work {}
 
-    /** A child list to read. For a further page, the cursor is set and the bytes are those of the earlier pages. */
+    /** A child list to read. For a later page, {@code cursor} is set and {@code bytes} is the size of the earlier pages. */
     private record Listing(String path, int count, ChildPage.Cursor cursor, long bytes) implements Work {}
 
     private record AclOf(String path) implements Work {}
 
-    /** The response completes with the action that the scanning thread runs for it. */
+    /** A request in flight. {@code response} completes with the handler that the scanning thread must run. */
     private record Request(long bytes, CompletableFuture<Runnable> response, Consumer<ClientException> onFailure) {}
 
     private final Client client;
@@ -81,7 +82,7 @@ final class TreeScan {
         this.checks = checks;
     }
 
-    /** The client skips a longer response without holding it. */
+    /** Returns the size limit for a response. The client skips a longer response without buffering it. */
     static int responseBytesMax() {
         return (int) Math.min(1 << 30, HeapBudget.SHARES.heapBytes() / 8);
     }
@@ -202,7 +203,7 @@ final class TreeScan {
                         checks.onTopLevelAcl(acl.path(), response.acl());
                     },
                     failure -> {
-                        if (!failure.is(ErrorCode.NO_AUTH)) { // The stat or the listing reports a denied znode.
+                        if (!failure.is(ErrorCode.NO_AUTH)) { // The stat or the listing already reports this.
                             onFailure(acl.path(), failure);
                         }
                     });
@@ -216,7 +217,7 @@ final class TreeScan {
         } else {
             heldNames -= names.names().size();
         }
-        // Both products create /zookeeper with an open ACL.
+        // ZooKeeper and Paddock both create /zookeeper with an open ACL.
         if (names.parent().equals(root) && !path.equals("/zookeeper") && ++topLevelZnodes <= TOP_LEVEL_ACLS_MAX) {
             stack.push(new AclOf(path));
         }
@@ -286,7 +287,7 @@ final class TreeScan {
 
     private void onPage(Listing listing, ChildPage page) {
         long pageBytes = listBytes(page.names());
-        // A list that was charged by its count says nothing about short lists.
+        // A long list that stayed within its own estimate must not raise the charge for short lists.
         if (pageBytes > estimatedBytes(listing)) {
             onResponseBytes(pageBytes);
         }

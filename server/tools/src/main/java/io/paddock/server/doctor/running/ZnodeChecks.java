@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Judges the znodes that a scan finds. It keeps only the worst of each kind, so its memory is bounded. Used by one thread. */
+/** Checks the znodes that a scan finds. It keeps only the worst findings of each kind, so its memory is bounded. Used by one thread. */
 final class ZnodeChecks {
 
     private static final int SHOWN_PER_CHECK = 10;
@@ -70,7 +70,7 @@ final class ZnodeChecks {
         }
     }
 
-    /** The bytes are 0 if the list was not read. */
+    /** @param bytes 0 if the list was not read */
     void onChildList(String path, int children, long bytes) {
         if (children >= CHILDREN_MAX || bytes >= NEAR_SHARE * maxBufferBytes) {
             largeLists.add(new Hit(
@@ -96,7 +96,7 @@ final class ZnodeChecks {
         return znodes;
     }
 
-    /** Returns the heap that the znodes take in Paddock, without ACLs and sessions. */
+    /** Returns the heap in bytes that the znodes need in Paddock, without ACLs and sessions. */
     long treeBytes() {
         return treeBytes;
     }
