@@ -20,14 +20,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Sends admin commands to one server, over the first route that accepts the caller. Thread-safe. The messages of its exceptions are for the user.
+ * Sends admin commands to one server, over the first route that accepts the caller. Thread-safe. Its exception messages are written for the
+ * user.
  *
  * @param url the server's address or URL, for messages
- * @param target null if the user has named the URL
+ * @param target null if the user specified the URL
  */
 public record AdminClient(String url, List<AdminRoute> routes, AdminTarget target) {
 
-    /** Takes one JSON object of a streamed response. */
+    /** Handles one JSON object of a streamed response. */
     public interface RecordHandler {
         /** Returns false to end the response early. */
         boolean accept(Map<String, Object> fields) throws IOException;
@@ -44,22 +45,25 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
 
     public static final String DEFAULT_PATH = "/commands";
 
-    /** The longest silence, and the longest time for a whole response that is not streamed. A drain takes up to 15 s, and may wait for others. */
+    /**
+     * The read timeout, and also the limit for a whole response that is not streamed. A drain takes up to 15 s, and may have to wait for
+     * other commands.
+     */
     static final Duration RESPONSE_LIMIT = Duration.ofSeconds(90);
 
     private static final int RESPONSE_BYTES_MAX = 16 << 20;
     private static final int RECORD_BYTES_MAX = 64 << 20;
 
-    /** The AdminServer's refusal if the server requires only schemes without a password. */
+    /** Matches the AdminServer's error if the server accepts only schemes that use no password. */
     private static final Pattern NO_PASSWORD_HELPS =
             Pattern.compile("requires authentication with (sasl|x509)( or (sasl|x509))? \\(");
 
-    /** For an AdminServer that the user has named. The commands are below the URL, which has no slash at the end. */
+    /** Creates a client for an AdminServer that the user specified. {@code url} is the base URL of the commands, without a trailing slash. */
     public AdminClient(URI url, ClientSettings settings) {
         this(url.toString(), List.of(new HttpRoute(url, settings, false, true)), null);
     }
 
-    /** Returns the fields of the response. The field {@code error} becomes an exception. */
+    /** Returns the fields of the response. Throws if the response has an {@code error} field. */
     public Map<String, Object> get(String command, Map<String, String> parameters) throws IOException {
         return call(false, command, parameters);
     }
@@ -68,7 +72,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         return call(true, command, parameters);
     }
 
-    /** Passes on each JSON object of the response as it arrives. A response that breaks off is an exception. */
+    /** Passes each JSON object of the response to the handler as it arrives. Throws if the response is truncated. */
     public void stream(String command, Map<String, String> parameters, RecordHandler handler) throws IOException {
         try (InputStream body = open(command, parameters)) {
             JsonReader reader = new JsonReader(body, RECORD_BYTES_MAX);
@@ -137,7 +141,10 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         throw new NoRoute(problems.size() == 1 ? problems.get(0) : Messages.join(problems));
     }
 
-    /** A tunnel may forward only the client port. The announced admin port then leads to some other program on this machine. */
+    /**
+     * Checks that the port belongs to an AdminServer before a password is sent. If a tunnel forwards only the client port, the announced
+     * admin port may belong to another program on this machine.
+     */
     private void requireAdminServer(HttpRoute route) throws IOException {
         Map<String, Object> reached = query(route, "configuration");
         if (reached.containsKey("server_id")) {
@@ -177,7 +184,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
                 : refusal + ". Pass the zookeeper.ssl.* stores with --client-configuration.";
     }
 
-    /** Closes the body. Returns no fields if it is not JSON. */
+    /** Parses and closes the body. Returns an empty map if the body is not JSON. */
     private Map<String, Object> fieldsOf(InputStream body, String command) throws IOException {
         try (body) {
             return Objects.requireNonNullElse(new JsonReader(withDeadline(body), RESPONSE_BYTES_MAX).next(), Map.of());

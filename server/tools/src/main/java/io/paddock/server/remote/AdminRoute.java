@@ -4,7 +4,7 @@ import io.paddock.common.protocol.AdminRequest;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** One way to a server's admin commands. Thread-safe. The messages of its exceptions are for the user. */
+/** A transport for a server's admin commands: the client port or HTTP. Thread-safe. Its exception messages are written for the user. */
 interface AdminRoute {
 
     /** The command has not run, so another route may be tried. */
@@ -19,19 +19,19 @@ interface AdminRoute {
     /**
      * An HTTP status and its body.
      *
-     * @param body the caller closes it
-     * @param advice what to do if the status refuses the credentials
+     * @param body must be closed by the caller
+     * @param advice what the user should do if the server rejects the credentials
      */
     record Response(int status, InputStream body, String advice) {}
 
     Response send(AdminRequest request) throws IOException;
 
-    /** Returns the route for commands that the AdminServer runs for everyone. */
+    /** Returns the route to use for commands that need no credentials. */
     default AdminRoute anonymous() {
         return this;
     }
 
-    /** Returns a route that only explains why it does not exist. */
+    /** Returns a route that always fails with this reason. */
     static AdminRoute missing(String reason) {
         return request -> {
             throw new Unusable(reason, null);

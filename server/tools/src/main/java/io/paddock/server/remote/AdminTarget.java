@@ -16,16 +16,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The server that a command is meant for. Another server may have taken its port, or may be behind the same address.
+ * The server that a command is meant for. It must be verified, because another server may have taken over its port or may share its
+ * address.
  *
- * @param local null unless the user means the server of this configuration
+ * @param local the local configuration if the command is meant for the local server; otherwise null
  */
 record AdminTarget(Member member, LocalConfig local) {
 
     /** @param http the route to the AdminServer, which may be unusable */
     AdminClient client(AdminRoute http, ClientSettings settings) {
         List<AdminRoute> routes = new ArrayList<>(List.of(http));
-        if (offer() != null) {
+        if (adminRequests() != null) {
             boolean https =
                     http instanceof HttpRoute route && route.url().getScheme().equals("https");
             // A trust store for HTTPS is a TLS setting too.
@@ -34,7 +35,8 @@ record AdminTarget(Member member, LocalConfig local) {
             Server tlsAddress = wantsTls && !settings.usesTls() ? member.tlsAddress() : null;
             ClientSettings chosen = new ClientSettings(settings.properties(), settings.auth(), wantsTls)
                     .forPort(settings.usesTls() || tlsAddress != null);
-            // HTTPS protects a password better than a plaintext port, and an anonymous caller is no super user.
+            // HTTPS protects a password better than a plaintext client port. A caller without credentials also prefers
+            // HTTP, because the client port admits only super users.
             boolean prefersHttp =
                     !chosen.usesTls() && (https || (settings.auth().isEmpty() && JaasSection.file() == null));
             routes.add(
@@ -42,14 +44,14 @@ record AdminTarget(Member member, LocalConfig local) {
                     new ClientPortRoute(tlsAddress == null ? member.address() : tlsAddress, kerberosHost(), chosen));
         }
         return new AdminClient(
-                offer() == null && http instanceof HttpRoute route
+                adminRequests() == null && http instanceof HttpRoute route
                         ? route.url().toString()
                         : String.valueOf(member.address()),
                 routes,
                 this);
     }
 
-    /** A server's principal names the host of its server line, even if a command reaches it at localhost. */
+    /** Returns the host in the server's principal. That is the host of its {@code server.N} line, even if the command connects to localhost. */
     private String kerberosHost() {
         Ensemble ensemble = member.peer().members();
         Peer own = ensemble == null ? null : ensemble.peer(member.id());
@@ -58,18 +60,23 @@ record AdminTarget(Member member, LocalConfig local) {
                 : member.address().host();
     }
 
-    /** Every other server refuses a command with these parameters. */
+    /** Adds the server's instance ID to the parameters, if it is known. Every other server then rejects the command. */
     Map<String, String> withInstance(Map<String, String> parameters) {
         Map<String, String> all = new LinkedHashMap<>(parameters);
-        if (offer() != null) {
-            all.put("instance", offer().instance());
+        if (adminRequests() != null) {
+            all.put("instance", adminRequests().instance());
         }
         return all;
     }
 
-    /** Takes the response to the command {@code configuration}, which every release has. It is an error without a quorum. */
+    /**
+     * Throws unless the intended server was reached.
+     *
+     * @param reached the response to {@code configuration}, a command that every release has; it is an error response if there is no
+     *     quorum
+     */
     void check(Map<String, Object> reached) throws IOException {
-        if (offer() == null && !reached.containsKey("server_id")) {
+        if (adminRequests() == null && !reached.containsKey("server_id")) {
             throw new IOException(Objects.toString(reached.get("error"), "The admin port belongs to another program."));
         }
         long id = reached.get("server_id") instanceof Long stated ? stated : member.id();
@@ -87,19 +94,19 @@ record AdminTarget(Member member, LocalConfig local) {
         if (id > 0 && local.id() != Member.UNKNOWN_ID && id != local.id()) {
             return false;
         }
-        // A relative dataDir depends on the server's working directory, and a container has paths of its own.
+        // A relative dataDir depends on the server's working directory, and a container has different paths.
         File own = new File(local.values().value(Keys.DATA_DIR), "version-2");
         File other = new File(String.valueOf(reached.get("data_dir")));
         if (local.file() != null && own.isAbsolute() && other.exists()) {
             return own.exists() && Files.isSameFile(own.toPath(), other.toPath());
         }
-        return offer() != null
+        return adminRequests() != null
                 || local.file() == null
                 || local.values().isSecure()
                 || local.values().port().equals(String.valueOf(reached.get("client_port")));
     }
 
-    private PeerFacts.AdminRequests offer() {
+    private PeerFacts.AdminRequests adminRequests() {
         return member.peer().facts().adminRequests();
     }
 }

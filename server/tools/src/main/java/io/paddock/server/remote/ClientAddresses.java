@@ -5,7 +5,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.util.regex.Pattern;
 
-/** Finds the client port of an ensemble's member, which its {@code server.N} line need not name. */
+/** Finds the client address of an ensemble member, even if its {@code server.N} line has no client port. */
 public final class ClientAddresses {
 
     private static final Pattern LOOPBACK =
@@ -25,7 +25,7 @@ public final class ClientAddresses {
         String host = host(peer);
         Peer.ClientAddress line = tls ? peer.secureClient() : peer.client();
         if (line != null) {
-            // Seen from here, another machine's loopback address would be the wrong server.
+            // Another machine's loopback address would lead to the wrong server from here.
             boolean local =
                     new Peer.Address(line.host(), 0, 0).isWildcard() || (isLoopback(line.host()) && !isLoopback(host));
             return new Server(local ? host : line.host(), line.port());
@@ -40,7 +40,10 @@ public final class ClientAddresses {
         return peer.addresses().get(0).host();
     }
 
-    /** Accepts no other host name, because DNS must not decide where a password goes. */
+    /**
+     * Returns true for localhost and loopback addresses. Does not resolve other names, because DNS must not decide where a password is
+     * sent.
+     */
     public static boolean isLoopback(String host) {
         return LOOPBACK.matcher(host).matches();
     }

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLException;
 import javax.security.sasl.SaslException;
 
 /**
- * The route over a client port, with the TLS, SASL and credentials of any other client.
+ * The route over a client port. It uses TLS, SASL and credentials in the same way as any other client.
  *
  * @param kerberosHost the host in the server's principal
  */
@@ -33,7 +33,7 @@ record ClientPortRoute(Server address, String kerberosHost, ClientSettings setti
         }
         SaslInitiator sasl = null;
         byte[] token = null;
-        try { // Before the connection, because the KDC may be slow.
+        try { // Start SASL before connecting, because the KDC may be slow.
             SaslLogin login = SaslLogin.ofProperties(settings.properties()).orElse(null);
             sasl = login == null ? null : login.begin(new InetSocketAddress(kerberosHost, address.port()));
             token = sasl == null ? null : sasl.first();

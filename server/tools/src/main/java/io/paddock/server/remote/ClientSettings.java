@@ -19,14 +19,17 @@ import java.util.Properties;
 import java.util.function.Consumer;
 
 /**
- * How to connect: the client properties that the shell takes, and the credentials of {@code ZOO_AUTH}.
+ * The connection settings: the client properties that the shell also accepts, and the credentials from {@code ZOO_AUTH}.
  *
  * @param auth the arguments of {@code addauth}; blank for none
- * @param wantsTls the user's own properties say TLS, whichever port these settings are for
+ * @param wantsTls true if the user's own properties enable TLS, regardless of which port these settings are for
  */
 public record ClientSettings(Properties properties, String auth, boolean wantsTls) {
 
-    /** The advice after a refusal, if the user has passed a password. A server takes a wrong digest password for another user's. */
+    /**
+     * The advice if a request with a password is denied. A server does not reject a wrong digest password; it treats it as a different
+     * identity.
+     */
     public static final String CHECK_PASSWORD =
             "The credentials that you passed are not sufficient. Check the user name and the password; a super user's must match"
                     + " DigestAuthenticationProvider.superDigest on that server";
@@ -45,10 +48,10 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
                 throw new IOException("Cannot read the client configuration " + file + ": " + e, e);
             }
         }
-        return new ClientSettings(properties, auth, saysTls(properties));
+        return new ClientSettings(properties, auth, enablesTls(properties));
     }
 
-    private static boolean saysTls(Properties properties) {
+    private static boolean enablesTls(Properties properties) {
         return Boolean.parseBoolean(properties.getProperty(SECURE, "").strip());
     }
 
@@ -63,7 +66,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         return new ClientSettings(changed, auth, wantsTls);
     }
 
-    /** A password may go to a plaintext port on the loopback interface, where it crosses no network. */
+    /** Returns true if the user wants TLS, but the password would cross the network in plaintext. A loopback connection is exempt. */
     public boolean withholdsPassword(String host) {
         return wantsTls && !usesTls() && hasPassword() && !ClientAddresses.isLoopback(host);
     }
@@ -86,7 +89,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         return new Probe(usesTls() ? tls(true).sslContext() : null);
     }
 
-    /** No server reveals its {@code jute.maxbuffer}. Clients need the same value, so this is the client's. */
+    /** Returns the client's {@code jute.maxbuffer} in place of the server's, which no server reveals. Clients need the same value. */
     public int maxBufferBytes() throws IOException {
         String text = properties.getProperty(Keys.JUTE_MAXBUFFER.name(), Keys.JUTE_MAXBUFFER.fallback());
         try {
@@ -96,7 +99,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         }
     }
 
-    /** The consumer gets a sentence if the JAAS file is unusable. */
+    /** @param saslProblem receives a message if the JAAS file is unusable */
     public ClientBuilder builder(String connectString, Consumer<String> saslProblem) throws IOException {
         ClientBuilder builder =
                 Client.builder(connectString).sessionTimeout(SESSION_TIMEOUT).connectionWait(CONNECTION_WAIT);
@@ -121,7 +124,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
     }
 
     public boolean usesTls() {
-        return saysTls(properties);
+        return enablesTls(properties);
     }
 
     public boolean usesSasl() {

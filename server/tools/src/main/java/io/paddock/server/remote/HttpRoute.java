@@ -13,28 +13,31 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 
 /**
- * The route to an AdminServer.
+ * The route to an AdminServer over HTTP or HTTPS.
  *
- * @param url the URL below which the commands are, without a slash at the end
- * @param isLocal the server runs on this machine, so its certificate need not name the address in the URL
- * @param sendsPassword false if the password must not take this route
+ * @param url the base URL of the commands, without a trailing slash
+ * @param isLocal true if the server runs on this machine, so its certificate need not match the host in the URL
+ * @param sendsPassword false if the password must not be sent over this route
  */
 record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean sendsPassword) implements AdminRoute {
 
     private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     static {
-        System.setProperty("sun.net.http.retryPost", "false"); // A repeated shed would close more connections.
+        System.setProperty("sun.net.http.retryPost", "false"); // Retrying shed would close more connections.
     }
 
-    /** For a URL that the user has not named. A local server without a plaintext port implies TLS for the other hosts. */
+    /**
+     * Creates the route for a discovered URL, which the user did not specify. If the local server has only a TLS port, TLS is also required
+     * for other hosts.
+     */
     static HttpRoute found(URI url, ClientSettings settings, boolean isLocal) {
         boolean isLoopback = url.getHost() != null && ClientAddresses.isLoopback(url.getHost());
         boolean needsTls = !isLoopback && (settings.wantsTls() || (settings.usesTls() && !isLocal));
         return new HttpRoute(url, settings, isLocal, url.getScheme().equals("https") || !needsTls);
     }
 
-    /** Whether a password goes unencrypted, although the user has asked for TLS. */
+    /** Returns true if a password would be sent unencrypted although the user has enabled TLS. */
     boolean exposesPassword() {
         return sendsPassword
                 && settings.hasPassword()
@@ -96,7 +99,7 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
                         + url;
     }
 
-    /** Without credentials the caller is known by its address, which is enough while the root has its default ACL. */
+    /** Without credentials, the server identifies the caller by IP address. That is enough as long as the root znode has its default ACL. */
     private String authorization() throws Unusable {
         if (!sendsPassword || settings.auth().isEmpty()) {
             return "ip";

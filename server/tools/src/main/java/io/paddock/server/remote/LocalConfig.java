@@ -26,7 +26,7 @@ public record LocalConfig(Path file, ConfigQuery values) {
         return read(environment.getOrDefault("PADDOCK_CONFIG", ""));
     }
 
-    /** An empty name stands for the built-in defaults. */
+    /** An empty name selects the built-in defaults. */
     public static LocalConfig read(String file) throws IOException {
         return file.isEmpty()
                 ? new LocalConfig(null, new ConfigQuery("clientPort=" + ConnectString.DEFAULT_PORT))
@@ -56,7 +56,7 @@ public record LocalConfig(Path file, ConfigQuery values) {
         return directory.isEmpty() ? dataDir() : unambiguous(directory);
     }
 
-    /** Throws if the server would refuse a Windows path with two meanings, so that no tool changes the wrong data. */
+    /** Throws if the server would reject a Windows path as ambiguous, so that no tool changes the wrong data. */
     private Path unambiguous(String directory) throws IOException {
         if (Platform.WINDOWS && file != null) {
             PropertyLines.withEscapedPaths(TextFile.read(file, StandardCharsets.ISO_8859_1), file.toString());
@@ -64,7 +64,7 @@ public record LocalConfig(Path file, ConfigQuery values) {
         return Path.of(directory);
     }
 
-    /** Returns where a client on this machine connects. */
+    /** Returns the address to which a client on this machine connects. */
     public Server clientAddress() throws IOException {
         String port = values.port();
         if (!port.matches("\\+?[0-9]{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > 65_535) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One server, and what it has responded.
+ * One server and its responses.
  *
- * @param address its client port; null if that is unknown
- * @param status null if the server could not be asked, because no address is known
- * @param url the AdminServer that the user has named for this server, or null
- * @param remarks a sentence for each address that the search has left out for this server
+ * @param address its client address; null if unknown
+ * @param status null if the server could not be queried, because no address is known
+ * @param url the AdminServer URL that the user specified for this server, or null
+ * @param remarks a sentence for each of this server's addresses that the search has ignored
  */
 public record Member(long id, Server address, Status status, URI url, List<String> remarks) implements SurveyedServer {
 
@@ -49,7 +49,7 @@ public record Member(long id, Server address, Status status, URI url, List<Strin
         return offer == null || offer.tlsPort() == 0 ? null : new Server(address.host(), offer.tlsPort());
     }
 
-    /** Takes a newer response to {@code srvr}. */
+    /** Returns a copy with a newer response to {@code srvr}. */
     public Member withStatus(Status other) {
         return new Member(id, address, other.withPeer(peer()), url, remarks);
     }

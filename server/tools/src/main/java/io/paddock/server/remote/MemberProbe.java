@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks single servers for their state, their ID and the membership. Thread-safe.
+ * Queries individual servers for their state, their ID and the membership. Thread-safe.
  *
- * @param firstTimeout for a server's first response; a server that has responded gets the probe's full timeout
+ * @param firstTimeout the timeout for a server's first response; once it has responded, the probe's full timeout applies
  */
 record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) {
 
@@ -30,7 +30,7 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
     /** Short, so that a failed server does not hold up every command. */
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(4);
 
-    /** For a DNS lookup, or a session. */
+    /** The time limit for a DNS lookup or for opening a session. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     MemberProbe(Probe probe, ClientSettings settings) {
@@ -57,7 +57,10 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
                 urls, firstTimeout.multipliedBy(3), this::ask, (url, failure) -> failed(null, url, failure));
     }
 
-    /** For servers that allow only {@code srvr}. A session may read {@code /zookeeper/config}. The ID in its reply is only the lowest byte. */
+    /**
+     * Queries servers that allow only {@code srvr}, through a session that reads {@code /zookeeper/config}. Only the lowest byte of each
+     * server's ID is known from the session.
+     */
     List<Reply> askBySession(List<Member> members) throws InterruptedException {
         return Parallel.map(
                 members,
@@ -76,7 +79,10 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
         return new Reply(new Member(report.id(), address, status.withPeer(report), null), report.members());
     }
 
-    /** An earlier release may close the connection. Any other failure counts, because the missing response could hide a problem. */
+    /**
+     * Returns an empty string if the command is not allowed or the connection closes, as it may with an earlier release. Any other failure
+     * is thrown, because the missing response could hide a problem.
+     */
     private String askPeer(Server address) throws IOException {
         try {
             return probe.ask(address, "peer");
@@ -88,7 +94,7 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
         }
     }
 
-    /** Prefers the client port, which tells more. It may be out of reach, or use TLS. */
+    /** Queries an AdminServer. Prefers the details from its client port, but that port may be unreachable or require TLS. */
     private Reply ask(URI url) throws IOException, InterruptedException {
         AdminClient admin = new AdminClient(url, settings);
         Map<String, Object> config = admin.query("configuration");

@@ -25,10 +25,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Finds all servers of an ensemble from the addresses of some. Used by one thread.
+ * Finds all servers of an ensemble, given the addresses of some of them. Used by one thread.
  *
- * <p>The membership comes from {@code peer}, {@code conf}, {@code /zookeeper/config} or the local {@code zoo.cfg}, in this order. A repeated search
- * remembers it, and so continues if the named server fails.
+ * <p>The membership comes from {@code peer}, {@code conf}, {@code /zookeeper/config} or the local {@code zoo.cfg}, in this order. It is
+ * remembered between searches, so a repeated search still works if the named server fails.
  */
 public final class MemberSearch {
 
@@ -40,10 +40,10 @@ public final class MemberSearch {
     private final ClientSettings settings;
     private MemberProbe probe;
 
-    /** The lowest byte of the ID, for servers that do not state their ID. */
+    /** The lowest byte of the ID, for servers that do not report their ID. */
     private final Map<Server, Long> idBytes = new HashMap<>();
 
-    /** The first named server that is running, if it is on another machine; otherwise null. */
+    /** The host of the first named server that is running, if that is another machine; otherwise null. */
     private String remoteHost;
 
     private long localId = Member.UNKNOWN_ID;
@@ -69,7 +69,7 @@ public final class MemberSearch {
         this.probe = probe;
     }
 
-    /** Asks a server, and then the other members of its configuration, which may be null. Opens no session. */
+    /** Queries a server, and then the other members in {@code configured}, which may be null. Opens no session. */
     public static List<Member> askConfigured(long id, Server address, Ensemble configured, Probe probe)
             throws InterruptedException {
         MemberSearch search = new MemberSearch(List.of(address), List.of(), new MemberProbe(probe, null));
@@ -83,30 +83,33 @@ public final class MemberSearch {
                         null));
         if (configured != null) {
             search.ensemble = configured;
-            search.askUnnamed(byId, search.probe);
-            search.addUnasked(byId);
+            search.queryRemainingMembers(byId, search.probe);
+            search.addUnqueriedMembers(byId);
         }
         return List.copyOf(byId.values());
     }
 
-    /** Gives every response this much time. */
+    /** Sets the timeout for every response, including the first. */
     public void setTimeout(Duration timeout) {
         probe = new MemberProbe(probe.probe().withTimeout(timeout), settings, timeout);
     }
 
-    /** For further commands to the servers that were found. */
+    /** Returns the probe, for sending further commands to the servers that were found. */
     public Probe probe() {
         return probe.probe();
     }
 
-    /** Asks every server again. Before it reports an outage, it gives slow servers more time. */
+    /** Queries every server. If the result looks like an outage, retries with a longer timeout in case the servers are only slow. */
     public Members findAll() throws InterruptedException {
         Members members = findAll(probe);
-        return mayOnlyBeSlow(members.list()) && !probe.equals(probe.patient()) ? findAll(probe.patient()) : members;
+        return mayJustBeSlow(members.list()) && !probe.equals(probe.patient()) ? findAll(probe.patient()) : members;
     }
 
-    /** If no server has responded at all, this machine or its DNS may be slow, so even a timeout before the connection counts. */
-    private static boolean mayOnlyBeSlow(List<Member> members) {
+    /**
+     * Returns true if timeouts may explain why no leader was found. A connect timeout counts only if no server has responded at all,
+     * because then this machine or its DNS may be slow.
+     */
+    private static boolean mayJustBeSlow(List<Member> members) {
         boolean anyResponded = members.stream().anyMatch(Member::isRunning);
         return members.stream().noneMatch(member -> member.report().hasLeader() || isStandalone(member))
                 && members.stream()
@@ -117,7 +120,7 @@ public final class MemberSearch {
 
     private Members findAll(MemberProbe probe) throws InterruptedException {
         List<Reply> named = new ArrayList<>(probe.askByUrl(urls));
-        // Two names of one address count once.
+        // Query an address only once, even if it was given under two names.
         List<InetSocketAddress> resolved = addresses.size() > 1 ? MemberProbe.resolve(addresses) : List.of();
         named.addAll(probe.ask(IntStream.range(0, addresses.size())
                 .filter(i -> i == 0 || resolved.indexOf(resolved.get(i)) == i)
@@ -130,8 +133,8 @@ public final class MemberSearch {
                 .findFirst()
                 .ifPresent(
                         host -> remoteHost = isThisMachine(new InetSocketAddress(host, 0).getAddress()) ? null : host);
-        boolean isStated = learnMembership(named);
-        askBySession(named, isStated);
+        boolean isReported = learnMembership(named);
+        askBySession(named, isReported);
         if (ensemble == null || named.stream().allMatch(reply -> isStandalone(reply.member()))) {
             return new Members(named.stream().map(Reply::member).toList(), null, settings);
         }
@@ -148,32 +151,32 @@ public final class MemberSearch {
                 byId.merge(member.id(), member, MemberSearch::merge);
             }
         }
-        // A named server may have been behind. The others may know a newer membership, with more servers.
+        // A named server may be out of date. The others may know a newer membership, with more servers.
         List<Reply> all = new ArrayList<>(named);
-        all.addAll(askUnnamed(byId, probe));
+        all.addAll(queryRemainingMembers(byId, probe));
         if (learnMembership(all)) {
-            askUnnamed(byId, probe);
+            queryRemainingMembers(byId, probe);
             // A former member that still has a leader may belong to a second ensemble.
             byId.values()
                     .removeIf(member -> ensemble.peer(member.id()) == null
                             && !isNamed(member)
                             && !member.report().hasLeader());
         }
-        addUnasked(byId);
+        addUnqueriedMembers(byId);
         // If several IDs have the same lowest byte, a named server may have been found again under its own address.
         others.removeIf(other -> other.id() == Member.UNKNOWN_ID
                 && other.isServing()
                 && idBytes.containsKey(other.address())
                 && byId.values().stream()
                         .anyMatch(found -> !isNamed(found)
-                                && mayBe(found.id(), other)
+                                && mayHaveId(found.id(), other)
                                 && found.report().mode() == other.report().mode()));
         List<Member> members = new ArrayList<>(byId.values());
         members.addAll(others);
         return new Members(List.copyOf(members), ensemble, settings);
     }
 
-    /** For two addresses with the same ID that may lead to one process. */
+    /** Merges two results with the same server ID, whose addresses may belong to the same process. */
     private static Member merge(Member first, Member second) {
         Member kept = first.isRunning() ? first : second;
         Member omitted = first.isRunning() ? second : first;
@@ -184,13 +187,13 @@ public final class MemberSearch {
                 + (omitted.isRunning() ? ". If it is another server, correct its myid." : ", and does not respond."));
     }
 
-    /** Returns the admin commands of one of the named servers. */
+    /** Returns a client for the admin commands of one of the named servers. */
     public AdminClient findAdmin() throws IOException, InterruptedException {
         if (!urls.isEmpty()) {
             return new AdminClient(urls.get(0), settings);
         }
         List<Reply> replies = probe.ask(addresses);
-        if (mayOnlyBeSlow(replies.stream().map(Reply::member).toList())) {
+        if (mayJustBeSlow(replies.stream().map(Reply::member).toList())) {
             replies = probe.patient().ask(addresses);
         }
         List<Member> named = replies.stream()
@@ -218,9 +221,12 @@ public final class MemberSearch {
         return withoutHttp;
     }
 
-    /** Returns whether a server has stated the membership. A server that is not serving may have missed a reconfiguration. */
+    /**
+     * Updates the membership from the replies, and returns true if any reply had one. Prefers servers that are serving, because the others
+     * may have missed a reconfiguration.
+     */
     private boolean learnMembership(List<Reply> replies) {
-        List<Ensemble> stated = replies.stream()
+        List<Ensemble> reported = replies.stream()
                 .filter(reply -> reply.ensemble() != null)
                 .sorted(Comparator.comparing((Reply reply) -> reply.member().isServing())
                         .thenComparing(MemberSearch::isLeadersList)
@@ -229,18 +235,18 @@ public final class MemberSearch {
                         .reversed())
                 .map(Reply::ensemble)
                 .toList();
-        if (stated.isEmpty()) {
+        if (reported.isEmpty()) {
             return false;
         }
-        Ensemble known = ensemble == null ? stated.get(0) : ensemble;
-        // Static lists have no version that orders them, and the quorum is counted by the leader's list.
+        Ensemble known = ensemble == null ? reported.get(0) : ensemble;
+        // Static lists have no version to order them by, and the leader's list determines the quorum.
         Ensemble newest = isFromFile
                         || replies.stream().anyMatch(MemberSearch::isLeadersList)
-                        || stated.get(0).version() > known.version()
-                ? stated.get(0)
+                        || reported.get(0).version() > known.version()
+                ? reported.get(0)
                 : known;
         // A server's own line may have a wildcard where the others have its host.
-        ensemble = stated.stream().reduce(newest.withHostsOf(known), Ensemble::withHostsOf);
+        ensemble = reported.stream().reduce(newest.withHostsOf(known), Ensemble::withHostsOf);
         isFromFile = false;
         return true;
     }
@@ -249,7 +255,7 @@ public final class MemberSearch {
         return reply.ensemble() != null && reply.member().report().mode() == Mode.LEADER;
     }
 
-    private void askBySession(List<Reply> named, boolean isMembershipStated) throws InterruptedException {
+    private void askBySession(List<Reply> named, boolean isMembershipReported) throws InterruptedException {
         List<Member> serving = named.stream()
                 .map(Reply::member)
                 .filter(member -> member.isServing() && !isStandalone(member))
@@ -263,7 +269,7 @@ public final class MemberSearch {
                 .filter(member -> (member.id() == Member.UNKNOWN_ID
                                 && localId == Member.UNKNOWN_ID
                                 && !idBytes.containsKey(member.address()))
-                        || (!isMembershipStated && member.equals(serving.get(0))))
+                        || (!isMembershipReported && member.equals(serving.get(0))))
                 .toList());
         learnMembership(replies);
         for (Reply reply : replies) {
@@ -274,7 +280,7 @@ public final class MemberSearch {
     }
 
     /** Adds the members that are missing and have a known address, and returns their replies. */
-    private List<Reply> askUnnamed(Map<Long, Member> byId, MemberProbe probe) throws InterruptedException {
+    private List<Reply> queryRemainingMembers(Map<Long, Member> byId, MemberProbe probe) throws InterruptedException {
         Map<Long, Server> missing = new LinkedHashMap<>();
         for (Peer peer : ensemble.peers()) {
             Server address = addressOf(peer);
@@ -287,22 +293,22 @@ public final class MemberSearch {
         int next = 0;
         for (long id : missing.keySet()) {
             Reply reply = replies.get(next++);
-            long stated = reply.member().id();
-            if (stated == id || stated == Member.UNKNOWN_ID) {
+            long reported = reply.member().id();
+            if (reported == id || reported == Member.UNKNOWN_ID) {
                 byId.put(id, reply.member().withId(id));
                 accepted.add(reply);
-            } else { // It may belong to another ensemble, so no command may use it.
+            } else { // It may belong to another ensemble, so commands must not use it.
                 byId.put(
                         id,
                         new Member(id, null, null, null)
                                 .withRemark(
-                                        MemberComparison.wrongId(missing.get(id).toString(), id, stated)));
+                                        MemberComparison.wrongId(missing.get(id).toString(), id, reported)));
             }
         }
         return accepted;
     }
 
-    private void addUnasked(Map<Long, Member> byId) {
+    private void addUnqueriedMembers(Map<Long, Member> byId) {
         ensemble.peers().forEach(peer -> byId.putIfAbsent(peer.sid(), new Member(peer.sid(), null, null, null)));
     }
 
@@ -313,7 +319,7 @@ public final class MemberSearch {
             return member.withId(localId);
         }
         List<Peer> peers = ensemble.peers().stream()
-                .filter(peer -> mayBe(peer.sid(), member))
+                .filter(peer -> mayHaveId(peer.sid(), member))
                 .toList();
         if (peers.size() == 1 && idBytes.containsKey(member.address())) {
             return member.withId(peers.get(0).sid());
@@ -335,7 +341,7 @@ public final class MemberSearch {
                 : member;
     }
 
-    private boolean mayBe(long id, Member member) {
+    private boolean mayHaveId(long id, Member member) {
         return idBytes.getOrDefault(member.address(), id & 0xff) == (id & 0xff);
     }
 
@@ -354,7 +360,7 @@ public final class MemberSearch {
         return member.url() != null || (member.address() != null && addresses.contains(member.address()));
     }
 
-    /** The address is null if it is unresolved. */
+    /** @param address null if the lookup failed */
     public static boolean isThisMachine(InetAddress address) {
         try {
             return address != null

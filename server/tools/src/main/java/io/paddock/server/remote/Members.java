@@ -32,7 +32,10 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
                 (member, failure) -> new Result<>(member, null, failure));
     }
 
-    /** Never guesses a port, because the requests carry credentials. The exception says why the server is out of reach. */
+    /**
+     * Returns a client for the member's admin commands, or throws with the reason why the member is unreachable. Never guesses a port,
+     * because the requests carry credentials.
+     */
     public AdminClient admin(Member member) throws IOException {
         if (member.url() != null) {
             return new AdminClient(member.url(), settings);
@@ -54,9 +57,9 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
     }
 
     /**
-     * Returns the admin commands of the local server, even if its client port does not respond.
+     * Returns a client for the local server's admin commands, even if its client port does not respond.
      *
-     * @param url where the configuration puts the AdminServer; null if it is disabled
+     * @param url the AdminServer's URL according to the configuration; null if it is disabled
      */
     public static AdminClient localAdmin(LocalConfig config, URI url, ClientSettings settings)
             throws InterruptedException {

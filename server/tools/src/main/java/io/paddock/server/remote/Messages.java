@@ -14,7 +14,10 @@ public final class Messages {
 
     private Messages() {}
 
-    /** Returns one paragraph. A repeated sentence is usually advice, so it stays in its last place, after all reasons. */
+    /**
+     * Joins the messages into one paragraph. A repeated sentence is usually advice, so only its last occurrence is kept, after all the
+     * reasons.
+     */
     public static String join(List<String> messages) {
         List<String> sentences = new ArrayList<>();
         for (String message : messages) {
@@ -27,8 +30,8 @@ public final class Messages {
     }
 
     /**
-     * Takes lines such as {@code server 2: PROBLEM}. Puts those with the same problem together, and spells the problem out only in the first. A
-     * problem of one sentence stays, because a reference to it is hardly shorter.
+     * Groups lines of the form {@code server 2: PROBLEM} by problem, and spells out each problem only in its first line. A problem of one
+     * sentence is repeated, because a reference to it is hardly shorter.
      */
     public static List<String> withoutRepeats(Collection<String> lines) {
         Map<String, List<String>> byProblem = new LinkedHashMap<>();

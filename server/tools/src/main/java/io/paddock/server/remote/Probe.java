@@ -22,14 +22,14 @@ import javax.net.ssl.SSLSocket;
  * Sends four-letter commands to client ports. Thread-safe.
  *
  * @param tls null for plaintext
- * @param timeout for one command
+ * @param timeout the time limit for one command
  */
 public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<Member> {
 
     /** Long enough for a server on a busy host. */
     public static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** For a second connection that only explains why the first one has failed. */
+    /** The timeout for a second connection that only diagnoses why the first one failed. */
     private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(2);
 
     public Probe(SSLContext tls) {
@@ -45,7 +45,7 @@ public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<
         String run() throws IOException;
     }
 
-    /** Asks each server for {@code srvr}, all at once, so that servers that are down cost one timeout together. */
+    /** Sends {@code srvr} to all servers in parallel, so that the timeouts of failed servers do not add up. */
     public List<Status> statusOf(List<Server> servers) {
         List<CompletableFuture<Status>> responses = servers.stream()
                 .map(server -> CompletableFuture.supplyAsync(
@@ -76,7 +76,7 @@ public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<
         return new Status(server, status.report(), diagnose(status), status.failure());
     }
 
-    /** A wrong TLS setting can look like a connection limit. The reaction to a plaintext command tells them apart. */
+    /** A wrong TLS setting can look like a connection limit. The server's reaction to a plaintext command distinguishes the two. */
     private Outcome diagnose(Status status) {
         if (tls != null && status.outcome() == Outcome.CLOSED && status.failure() != null) {
             return switch (new Probe(null, DIAGNOSIS_TIMEOUT)
@@ -98,7 +98,7 @@ public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<
         }
     }
 
-    /** Returns the response. The message of the exception is a sentence for the report. */
+    /** Sends a four-letter command and returns the response. An exception's message is a full sentence, suitable for a report. */
     public String ask(Server server, String command) throws IOException {
         String response = retryIfClosed(() -> FourLetterWord.ask(server.host(), server.port(), command, timeout, tls));
         if (StatusParser.isNotAllowed(response)) {
@@ -107,7 +107,7 @@ public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<
         return response;
     }
 
-    /** Asks once more if the connection ends without a response. A server may close its connections when its role changes. */
+    /** Retries once if the connection closes without a response. A server may close its connections when its role changes. */
     public static String retryIfClosed(Exchange exchange) throws IOException {
         try {
             String response = exchange.run();
@@ -151,7 +151,7 @@ public record Probe(SSLContext tls, Duration timeout) implements Survey.Queries<
         }
     }
 
-    /** Returns what helps after {@link #ask} has failed. */
+    /** Returns advice for the user after {@link #ask} has failed. */
     public static String remedy(String command, IOException failure) {
         return failure instanceof NotAllowed
                 ? "Add " + command + " to 4lw.commands.whitelist in the server's zoo.cfg, and restart it."

@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A server's response to {@code srvr}, the only command that both products always allow.
+ * A server's response to {@code srvr}, the only command that ZooKeeper and Paddock always allow.
  *
- * @param failure null if the connection has ended normally
+ * @param failure null if the connection closed normally
  */
 public record Status(Server server, ServerStatus report, Outcome outcome, IOException failure) {
 
@@ -30,7 +30,7 @@ public record Status(Server server, ServerStatus report, Outcome outcome, IOExce
         return new Status(server, report.withPeer(peer), outcome, failure);
     }
 
-    /** Whether some text has arrived, though perhaps from another program. */
+    /** Returns true if any response arrived, even from a program that is neither ZooKeeper nor Paddock. */
     public boolean hasResponse() {
         return outcome == Outcome.RESPONDED || outcome == Outcome.OTHER_PROGRAM;
     }
