@@ -7,13 +7,13 @@ record ComparedTree(Outline outline, TreeLayers layers) {
         this(outline, new TreeLayers(outline));
     }
 
-    /** Sorted by name; null if there is no such znode. */
+    /** Returns the children sorted by name, or null if there is no such znode. */
     int[] childrenOf(String path) {
         int node = outline.find(path);
         return node == Outline.NONE ? null : TreeLayers.childrenOf(outline, node);
     }
 
-    /** With an empty line behind. */
+    /** Returns the tree's statistics as text that ends with a line break. */
     String summary() {
         StringBuilder text = new StringBuilder();
         text.append("Node count: ").append(outline.size()).append('\n');

@@ -12,19 +12,19 @@ import java.util.stream.Stream;
  * Holds a tool's streams, and turns its failures into messages and exit codes.
  *
  * @param err receives messages for the user
- * @param progress is shown while no output goes to the terminal
- * @param outIsSeen whether standard output is a terminal
+ * @param progress is shown only while no output goes to the terminal
+ * @param outIsTerminal whether standard output is a terminal
  */
-record Console(InputStream in, TextOutput out, PrintStream err, Progress progress, boolean outIsSeen) {
+record Console(InputStream in, TextOutput out, PrintStream err, Progress progress, boolean outIsTerminal) {
 
-    /** One run, from the arguments to the exit code. */
+    /** A tool's main method, which returns the exit code. */
     interface Program {
         int run(Console console, String... args) throws Failure, IOException;
     }
 
-    /** Runs the program as the whole process. */
+    /** Runs the program with the process's streams, and exits the process if it fails. */
     static void main(Program program, String... args) {
-        // The scripts know which of 0, 1 and 2 are terminals; Java can only tell of all at once.
+        // The scripts pass which of the descriptors 0, 1 and 2 are terminals. Java cannot check them individually.
         String terminals = System.getProperty("paddock.toolkit.terminals", "");
         Console console = new Console(
                 System.in,
@@ -38,7 +38,7 @@ record Console(InputStream in, TextOutput out, PrintStream err, Progress progres
         }
     }
 
-    /** The exit code; what went wrong is told on {@link #err}, behind all output. */
+    /** Runs the program and returns the exit code. An error is printed to {@link #err}, after all other output. */
     int run(Program program, String... args) {
         try {
             try {
@@ -52,7 +52,7 @@ record Console(InputStream in, TextOutput out, PrintStream err, Progress progres
             return e.exitCode();
         } catch (IOException e) {
             if (String.valueOf(e.getMessage()).contains("Broken pipe")) {
-                return 0; // "| head" has seen enough.
+                return 0; // The reader, such as "| head", has exited.
             }
             err.println("I/O error: " + (e instanceof ChangeFailure ? e.getMessage() : e));
             return Failure.FAILED;
@@ -64,11 +64,11 @@ record Console(InputStream in, TextOutput out, PrintStream err, Progress progres
         }
     }
 
-    /** Has no terminal line in the way of output that follows. */
-    void beginOutput(String what, long total) {
+    /** Clears the progress line before output begins. Shows progress during the output only if the output does not go to the terminal. */
+    void beginOutput(String label, long total) {
         progress.end();
-        if (!outIsSeen) {
-            progress.begin(what, total);
+        if (!outIsTerminal) {
+            progress.begin(label, total);
         }
     }
 

@@ -5,10 +5,10 @@ final class Failure extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** Something is wrong with a file, or with reading or writing it. */
+    /** The exit code for an invalid file or an I/O error. */
     static final int FAILED = 1;
 
-    /** Something is wrong with the call. */
+    /** The exit code for invalid arguments. */
     static final int MISUSED = 2;
 
     private final int exitCode;

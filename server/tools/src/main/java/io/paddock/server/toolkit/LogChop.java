@@ -29,7 +29,7 @@ final class LogChop {
 
     int run(long zxid) throws Failure, IOException {
         LogDump.checkHeader(file, log);
-        if (console.outIsSeen()) {
+        if (console.outIsTerminal()) {
             console.progress().end();
         }
         out.line(LogDump.headerLine(log));
@@ -50,7 +50,7 @@ final class LogChop {
         long previous = -1;
         while (log.next() && log.flaw() == Flaw.NONE) {
             reached |= log.zxid() == zxid;
-            tellGap(previous, log.zxid());
+            reportGap(previous, log.zxid());
             previous = log.zxid();
             if (log.zxid() > zxid) {
                 if (!reached) {
@@ -70,7 +70,7 @@ final class LogChop {
         return reached;
     }
 
-    private void tellGap(long previous, long next) throws IOException {
+    private void reportGap(long previous, long next) throws IOException {
         if (previous == -1 || next == previous + 1) {
             return;
         }

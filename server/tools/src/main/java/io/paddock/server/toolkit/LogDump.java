@@ -35,7 +35,7 @@ final class LogDump {
     private int wrongChecksums;
     private int unreadable;
 
-    /** @param fixAll do not ask */
+    /** @param fixAll fix every checksum without prompting */
     LogDump(Console console, Path file, InspectedLog log, boolean recover, boolean verbose, boolean fixAll) {
         this.console = console;
         this.out = console.out();
@@ -67,7 +67,10 @@ final class LogDump {
         }
     }
 
-    /** The copy is private, so the server's user could not read a copy that root has made. */
+    /**
+     * Gives the copy to the owner of the original. The copy is owner-only, so the server's user could not otherwise read a copy that root
+     * has made.
+     */
     static void keepOwner(Path original, Path copy, Console console) {
         try {
             PrivateFiles.giveTo(copy, Files.getOwner(original));
@@ -81,13 +84,13 @@ final class LogDump {
 
     private void begin() throws Failure, IOException {
         checkHeader(file, log);
-        if (console.outIsSeen()) {
+        if (console.outIsTerminal()) {
             console.progress().end();
         }
         out.line(headerLine(log));
     }
 
-    /** Throws if the file is no log, as the original does where it can tell. */
+    /** Throws if the file is not a transaction log. For a wrong magic number, the message is that of ZooKeeper's tool. */
     static void checkHeader(Path file, InspectedLog log) throws Failure, IOException {
         int bytes = log.header().limit();
         if (!log.isLog()) {

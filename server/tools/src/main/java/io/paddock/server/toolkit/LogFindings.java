@@ -9,7 +9,7 @@ final class LogFindings {
 
     private LogFindings() {}
 
-    /** The end of a log that a crash has left: no damage. */
+    /** Describes an incomplete last record, which is normal after a crash and is not corruption. */
     static String torn(Path file, InspectedLog.Finding finding) {
         return file + " ends at byte " + finding.offset() + " in an incomplete record (" + finding.detail()
                 + ").\n  This is normal for the newest log after a crash. The server recovers up to the"

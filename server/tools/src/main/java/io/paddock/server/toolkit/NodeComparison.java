@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * Compares the sorted znodes of two trees, and prints those whose difference exceeds a threshold.
  *
- * @param debug prints each step and, like {@code interactive}, also the znodes within the thresholds
+ * @param debug print each comparison and, as with {@code interactive}, also the znodes within the thresholds
  */
 record NodeComparison(
         TextOutput out,
@@ -24,11 +24,11 @@ record NodeComparison(
         while (leftLabel != null || rightLabel != null) {
             int order = order(leftLabel, rightLabel);
             if (order == 0) {
-                both(leftLabel, leftNodes[l], rightNodes[r]);
+                reportDifference(leftLabel, leftNodes[l], rightNodes[r]);
             } else if (order < 0) {
-                one("left", left, leftLabel, leftNodes[l]);
+                reportOneSided("left", left, leftLabel, leftNodes[l]);
             } else {
-                one("right", right, rightLabel, rightNodes[r]);
+                reportOneSided("right", right, rightLabel, rightNodes[r]);
             }
             if (order <= 0) {
                 leftLabel = label(left, leftNodes, ++l);
@@ -43,7 +43,7 @@ record NodeComparison(
         return at < nodes.length ? tree.outline().path(nodes[at]) : null;
     }
 
-    /** Which of the two comes first; null comes last. */
+    /** Compares two paths. Null sorts last. */
     private int order(String leftLabel, String rightLabel) throws IOException {
         if (leftLabel == null || rightLabel == null) {
             return leftLabel == null ? 1 : -1;
@@ -56,7 +56,7 @@ record NodeComparison(
         return order;
     }
 
-    private void one(String side, ComparedTree tree, String label, int node) throws IOException {
+    private void reportOneSided(String side, ComparedTree tree, String label, int node) throws IOException {
         long bytes = tree.outline().bytes(node);
         int count = tree.outline().descendants(node);
         if (bytes > bytesMax || count > countMax) {
@@ -67,7 +67,7 @@ record NodeComparison(
         }
     }
 
-    private void both(String label, int leftNode, int rightNode) throws IOException {
+    private void reportDifference(String label, int leftNode, int rightNode) throws IOException {
         long leftBytes = left.outline().bytes(leftNode);
         long rightBytes = right.outline().bytes(rightNode);
         int count = right.outline().descendants(rightNode) - left.outline().descendants(leftNode);

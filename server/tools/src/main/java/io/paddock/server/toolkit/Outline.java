@@ -21,7 +21,7 @@ final class Outline implements Hierarchy {
 
     static final int NONE = -1;
 
-    /** Small chunks grow without a copy of the whole, and no array limits the sum of all names to 2 GB. */
+    /** Small chunks let the outline grow without copying everything, and avoid the 2 GB limit of a single array for all names. */
     private static final int CHUNK_ZNODES = 1024;
 
     private static final class Chunk {
@@ -34,7 +34,7 @@ final class Outline implements Hierarchy {
         byte[] names = new byte[CHUNK_ZNODES];
     }
 
-    /** A znode on the path to the last one that was read. Its sums lack those of its open descendants. */
+    /** A znode on the path to the most recently read znode. Its totals do not yet include those of its open descendants. */
     private record Open(int node, int pathLength) {}
 
     private final List<Chunk> chunks = new ArrayList<>();
@@ -77,7 +77,7 @@ final class Outline implements Hierarchy {
         open.push(new Open(size++, pathLength));
     }
 
-    /** Adds the sums of the open znodes with longer paths to those of their parents. */
+    /** Closes the open znodes with longer paths, and adds their totals to those of their parents. */
     private void closeLongerThan(int pathLength) {
         while (!open.isEmpty() && open.element().pathLength > pathLength) {
             int node = open.pop().node;
@@ -99,7 +99,7 @@ final class Outline implements Hierarchy {
         return chunk(node).parents[slot(node)];
     }
 
-    /** Returns what is wrong with the file after its last znode, or null. */
+    /** Returns a description of any corruption after the last znode, or null. */
     String damage() {
         return damage;
     }
@@ -108,7 +108,7 @@ final class Outline implements Hierarchy {
         return size;
     }
 
-    /** At any depth. */
+    /** Returns the number of descendants at all depths. */
     int descendants(int node) {
         return chunk(node).descendants[slot(node)];
     }
@@ -158,7 +158,7 @@ final class Outline implements Hierarchy {
         }
     }
 
-    /** Returns the number that follows the subtree. */
+    /** Returns the number of the first znode after this subtree. */
     private int end(int node) {
         return node + 1 + descendants(node);
     }

@@ -9,27 +9,27 @@ import java.util.Locale;
  */
 public final class Progress {
 
-    private static final long FIRST_NANOS = 1_000_000_000L;
-    private static final long NEXT_NANOS = 250_000_000L;
+    private static final long INITIAL_DELAY_NANOS = 1_000_000_000L;
+    private static final long INTERVAL_NANOS = 250_000_000L;
 
     private final PrintStream terminal;
-    private String what = "";
+    private String label = "";
     private long total;
     private long startNanos;
     private long nextNanos;
-    private int shown;
+    private int shownLength;
 
-    /** @param terminal null if nobody looks */
+    /** @param terminal null to show no progress */
     public Progress(PrintStream terminal) {
         this.terminal = terminal;
     }
 
-    public void begin(String newWhat, long newTotal) {
+    public void begin(String newLabel, long newTotal) {
         end();
-        what = newWhat;
+        label = newLabel;
         total = newTotal;
         startNanos = System.nanoTime();
-        nextNanos = startNanos + FIRST_NANOS;
+        nextNanos = startNanos + INITIAL_DELAY_NANOS;
     }
 
     public void at(long done) {
@@ -37,21 +37,21 @@ public final class Progress {
         if (terminal == null || now - nextNanos < 0 || total <= 0) {
             return;
         }
-        nextNanos = now + NEXT_NANOS;
+        nextNanos = now + INTERVAL_NANOS;
         double share = Math.min(1, (double) done / total);
         long leftS = Math.round((now - startNanos) / 1e9 * (1 - share) / Math.max(share, 1e-6));
-        String line = String.format(Locale.ROOT, "%s: %.0f %%, %d s left", what, 100 * share, leftS);
-        terminal.print("\r" + line + " ".repeat(Math.max(0, shown - line.length())));
+        String line = String.format(Locale.ROOT, "%s: %.0f %%, %d s left", label, 100 * share, leftS);
+        terminal.print("\r" + line + " ".repeat(Math.max(0, shownLength - line.length())));
         terminal.flush();
-        shown = line.length();
+        shownLength = line.length();
     }
 
-    /** Leaves an empty line for what comes next. */
+    /** Erases the progress line, so that other output can follow. */
     public void end() {
-        if (shown > 0) {
-            terminal.print("\r" + " ".repeat(shown) + "\r");
+        if (shownLength > 0) {
+            terminal.print("\r" + " ".repeat(shownLength) + "\r");
             terminal.flush();
-            shown = 0;
+            shownLength = 0;
         }
     }
 }

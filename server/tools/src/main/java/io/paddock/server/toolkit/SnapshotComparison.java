@@ -109,7 +109,7 @@ public final class SnapshotComparison {
     private void compare(boolean interactive) throws IOException {
         int depths = Math.max(left.layers().count(), right.layers().count());
         if (interactive) {
-            ask(depths);
+            compareInteractively(depths);
         } else {
             out.line(thresholds);
             for (int depth = 0; depth < depths; depth++) {
@@ -124,7 +124,7 @@ public final class SnapshotComparison {
         nodes.compare(left.layers().at(depth), right.layers().at(depth));
     }
 
-    private void ask(int depths) throws IOException {
+    private void compareInteractively(int depths) throws IOException {
         Scanner answers = new Scanner(console.in(), Charset.defaultCharset());
         int depth = 0;
         while (depth < depths) {
@@ -156,7 +156,7 @@ public final class SnapshotComparison {
         }
     }
 
-    /** -1, with a word about it, if it is none. */
+    /** Parses a depth. Prints an error and returns -1 if the input is not a valid depth. */
     private int depthOf(String answer, int depths) throws IOException {
         String range = "Depth must be in range [0, " + (depths - 1) + "]";
         try {

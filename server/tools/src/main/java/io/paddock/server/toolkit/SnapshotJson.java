@@ -10,7 +10,7 @@ import java.io.IOException;
  */
 final class SnapshotJson implements TreeWalk.Visitor {
 
-    /** A number for each znode, as the viewer takes those with equal ones for the same file. */
+    /** Each znode gets a unique inode number, because ncdu treats entries with equal numbers as the same file. */
     private static final int FIRST_INODE = 1001;
 
     private final Console console;

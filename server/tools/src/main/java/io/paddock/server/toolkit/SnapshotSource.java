@@ -9,14 +9,14 @@ import java.nio.file.Path;
 /** Reads a snapshot for the tools of this package, or explains why it is unusable. */
 final class SnapshotSource {
 
-    /** Makes a tree or an outline from the bytes and the name of a file. */
+    /** Builds a tree or an outline from a file's content and name. */
     interface Reader<T> {
         T read(InputStream file, String name) throws IOException;
     }
 
     private SnapshotSource() {}
 
-    /** A file that is damaged behind its znodes is shown, with a word about it. */
+    /** Reads the snapshot. Corruption after the last znode does not fail the read; {@link #end} reports it after the output. */
     static <T> T read(Console console, Path file, Reader<T> reader) throws Failure, IOException {
         if (!Files.isRegularFile(file)) {
             throw new Failure(Failure.FAILED, "There is no file " + file);
@@ -30,7 +30,7 @@ final class SnapshotSource {
         }
     }
 
-    /** The exit code of a program that has shown the snapshot. The damage is null for an intact file. */
+    /** Reports any corruption after the snapshot has been printed, and returns the exit code. {@code damage} is null for an intact file. */
     static int end(Console console, Path file, String damage) throws IOException {
         if (damage == null) {
             return 0;

@@ -84,7 +84,7 @@ public final class SnapshotSummary {
 
     private static String jsonLine(Outline tree, int node, String path) {
         return Json.line(json -> {
-            json.setHighestNonEscapedChar('~'); // The output is then the same in every locale.
+            json.setHighestNonEscapedChar('~'); // ASCII output is the same in every locale.
             json.writeStartObject();
             json.writeStringField("path", path);
             json.writeNumberField("descendants", tree.descendants(node));

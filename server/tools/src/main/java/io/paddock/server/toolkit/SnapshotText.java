@@ -32,7 +32,7 @@ final class SnapshotText implements TreeWalk.Visitor {
     }
 
     void write() throws IOException {
-        // The original has two entries for the root.
+        // ZooKeeper's tool counts the root twice.
         out.line("ZNode Details (count=" + (tree.size() + 1) + "):");
         new TreeWalk(Hierarchy.of(tree)).from(0, "/", this);
         out.line("----");
@@ -71,7 +71,7 @@ final class SnapshotText implements TreeWalk.Visitor {
 
     private void writeSessions() throws IOException {
         out.line("Session Details (sid, timeout, ephemeralCount):");
-        // In the order of the original's table.
+        // Use a HashMap to get the same order as ZooKeeper's tool.
         Map<Long, Integer> sessions = new HashMap<>();
         tree.sessions().forEach(sessions::put);
         for (Map.Entry<Long, Integer> session : sessions.entrySet()) {
@@ -84,14 +84,14 @@ final class SnapshotText implements TreeWalk.Visitor {
         return text.append("  ").append(name);
     }
 
-    /** With 14 digits at least. */
+    /** Pads to at least 14 digits. */
     private static String hex(long value) {
         String digits = Long.toHexString(value);
         return "0x" + "0".repeat(Math.max(0, 14 - digits.length())) + digits;
     }
 
-    /** Neighbours were often made in the same second, and to write a date takes longer than all else. */
-    @SuppressWarnings("JavaUtilDate") // Its form is what the original prints.
+    /** Caches the last date, because formatting it is the slowest step and neighboring znodes were often created in the same second. */
+    @SuppressWarnings("JavaUtilDate") // ZooKeeper's tool prints the format of Date.
     private String date(long timeMs) {
         long second = Math.floorDiv(timeMs, 1000);
         if (second != dateSecond) {

@@ -13,25 +13,25 @@ import java.nio.charset.StandardCharsets;
  */
 final class TextOutput {
 
-    private static final int GATHERED_MAX = 64 << 10;
+    private static final int FLUSH_THRESHOLD_CHARS = 64 << 10;
 
     private final PrintStream out;
     private final Charset charset;
-    private final StringBuilder text = new StringBuilder(2 * GATHERED_MAX);
+    private final StringBuilder text = new StringBuilder(2 * FLUSH_THRESHOLD_CHARS);
 
     TextOutput(PrintStream out, Charset charset) {
         this.out = out;
-        // A locale without letters would turn the names of znodes into question marks.
+        // Use UTF-8 in an ASCII locale, which would turn other characters in znode names into question marks.
         this.charset = charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
     }
 
-    /** To append to; call {@link #written} now and then, between two characters of any kind. */
+    /** Returns the buffer to append to. Call {@link #written} regularly, but never in the middle of a surrogate pair. */
     StringBuilder text() {
         return text;
     }
 
     void written() throws IOException {
-        if (text.length() >= GATHERED_MAX) {
+        if (text.length() >= FLUSH_THRESHOLD_CHARS) {
             flush();
         }
     }
@@ -46,13 +46,13 @@ final class TextOutput {
         text.setLength(0);
         out.write(bytes, 0, bytes.length);
         if (out.checkError()) {
-            failAgain();
+            throwWriteError();
         }
     }
 
-    /** The stream keeps to itself why it failed: to write once more tells. */
-    @SuppressWarnings("resource") // Standard output is not ours to close.
-    private static void failAgain() throws IOException {
+    /** Throws the real error. PrintStream swallows its exceptions, so this writes once more directly to the file descriptor. */
+    @SuppressWarnings("resource") // Standard output must stay open.
+    private static void throwWriteError() throws IOException {
         new FileOutputStream(FileDescriptor.out).write('\n');
         throw new IOException("cannot write to standard output");
     }

@@ -44,7 +44,7 @@ final class TreeLayers {
         return layers.size();
     }
 
-    /** Numbers of znodes, none if there is nothing so deep. The root is at depth 0. */
+    /** Returns the znode numbers at this depth; empty if the tree is not that deep. The root is at depth 0. */
     int[] at(int depth) {
         return depth < layers.size() ? layers.get(depth) : new int[0];
     }
@@ -56,7 +56,10 @@ final class TreeLayers {
         return sorted(outline, children.build(), "").toArray();
     }
 
-    /** Decodes the names for each comparison: as strings, those of a large parent would take more heap than the outline. */
+    /**
+     * Decodes the names for each comparison, because the names of a large parent's children would take more heap as strings than the whole
+     * outline.
+     */
     private static IntStream sorted(Outline outline, IntStream nodes, String suffix) {
         return nodes.boxed()
                 .sorted(Comparator.comparing(node -> outline.name(node).concat(suffix)))

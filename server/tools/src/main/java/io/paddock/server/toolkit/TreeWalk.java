@@ -17,15 +17,15 @@ final class TreeWalk {
 
     /** Receives each znode of the walk. */
     interface Visitor {
-        /** Answers whether to go on to its children. */
+        /** Returns true to visit the znode's children. */
         boolean enter(int node, String path, int level) throws IOException;
 
-        /** Behind its children, if it has any and they were visited. */
+        /** Called after the znode's children, if it has any and they were visited. */
         default void leave(int node) throws IOException {}
     }
 
-    /** The table with which the original begins. */
-    private static final int FIRST_CAPACITY = 8;
+    /** The initial capacity of ZooKeeper's set of children. */
+    private static final int INITIAL_CAPACITY = 8;
 
     private final Hierarchy tree;
 
@@ -34,9 +34,9 @@ final class TreeWalk {
     }
 
     /** A znode whose children are being visited. */
-    private record Open(int node, String pathBefore, PrimitiveIterator.OfInt children) {}
+    private record Open(int node, String pathPrefix, PrimitiveIterator.OfInt children) {}
 
-    /** @param path of the first znode, as it shall be shown */
+    /** @param path the path of the first znode, as it should be printed */
     void from(int first, String path, Visitor visitor) throws IOException {
         Deque<Open> open = new ArrayDeque<>();
         if (visitor.enter(first, path, 0) && tree.hasChildren(first)) {
@@ -50,7 +50,7 @@ final class TreeWalk {
                 continue;
             }
             int child = parent.children.nextInt();
-            String childPath = parent.pathBefore + tree.name(child);
+            String childPath = parent.pathPrefix + tree.name(child);
             if (visitor.enter(child, childPath, open.size()) && tree.hasChildren(child)) {
                 open.push(open(child, childPath));
             }
@@ -58,7 +58,7 @@ final class TreeWalk {
     }
 
     private Open open(int node, String path) {
-        Set<Child> table = new HashSet<>(FIRST_CAPACITY);
+        Set<Child> table = new HashSet<>(INITIAL_CAPACITY);
         tree.forEachChild(node, child -> table.add(new Child(child)));
         int[] children = table.stream().mapToInt(child -> child.node).toArray();
         return new Open(
@@ -67,7 +67,7 @@ final class TreeWalk {
                 Arrays.stream(children).iterator());
     }
 
-    /** Takes the place of its name in a hash table, in a fraction of the name's heap. */
+    /** Represents a child's name in the hash table, with much less heap than the name would need. */
     private final class Child implements Comparable<Child> {
         private final int node;
         private final int nameHash;
@@ -87,7 +87,7 @@ final class TreeWalk {
             return other instanceof Child child && child.node == node;
         }
 
-        /** The table orders names with equal hashes this way. */
+        /** The hash table uses this order for names with equal hash codes. */
         @Override
         public int compareTo(Child other) {
             return tree.name(node).compareTo(tree.name(other.node));

@@ -25,7 +25,7 @@ final class TxnText {
     private long dateSecond = Long.MIN_VALUE;
     private String date;
 
-    /** Throws {@link MalformedRecord}, and appends nothing, if the payload is no transaction. */
+    /** Throws {@link MalformedRecord}, and appends nothing, if the payload is not a transaction. */
     void append(StringBuilder text, byte[] payload) {
         int start = text.length();
         try {
@@ -55,7 +55,7 @@ final class TxnText {
         }
     }
 
-    @SuppressWarnings("JavaUtilDate") // Its form is what the original prints.
+    @SuppressWarnings("JavaUtilDate") // ZooKeeper's tool prints the same format.
     private String dateOf(long timeMs) {
         long second = Math.floorDiv(timeMs, 1000);
         if (second != dateSecond) {
@@ -101,7 +101,7 @@ final class TxnText {
         }
     }
 
-    /** The parts of a multi are not decoded: what stands there is their record, path, data and all. */
+    /** The operations of a multi are not decoded. Each one's raw record is printed, including its path and data. */
     private static void appendParts(StringBuilder text, WireInput in) {
         int count = in.int32();
         for (int i = 0; i < count; i++) {
@@ -131,7 +131,7 @@ final class TxnText {
                 + quoted(entry.id().id()) + "}";
     }
 
-    /** With a quote in front, and what would end it written as a number. */
+    /** Adds a leading quote, and percent-encodes the characters that would end the string. */
     private static String quoted(String value) {
         if (value == null) {
             return "";
