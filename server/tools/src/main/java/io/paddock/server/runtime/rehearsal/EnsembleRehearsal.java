@@ -18,14 +18,14 @@ import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Three servers of this process elect a leader and serve, lose it, go on, and get it back as a follower: what a member
- * needs of the library and of Java for that is then in the archive, and not looked for while clients wait for a leader.
+ * Runs three servers in this process, and repeatedly stops and restarts their leader. The classes that elections and synchronization need
+ * are then in the CDS archive, so they load quickly while clients wait for a new leader.
  */
 final class EnsembleRehearsal {
 
     private static final int SERVERS = 3;
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final long LOOK_AGAIN_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 5_000_000;
 
     private final List<ServerConfig> configs = new ArrayList<>();
     private final PaddockServer[] servers = new PaddockServer[SERVERS];
@@ -51,27 +51,27 @@ final class EnsembleRehearsal {
         }
     }
 
-    /** @param folder exists, and is the caller's to remove */
-    static void play(Path folder) throws IOException, InterruptedException {
-        new EnsembleRehearsal(folder).play();
+    /** @param folder an existing directory, which the caller must delete afterwards */
+    static void run(Path folder) throws IOException, InterruptedException {
+        new EnsembleRehearsal(folder).run();
     }
 
-    private void play() throws IOException, InterruptedException {
+    private void run() throws IOException, InterruptedException {
         for (int i = 0; i < SERVERS; i++) {
             start(i);
         }
         for (int i = 0; i < SERVERS; i++) {
             awaitServing();
-            converse();
+            sendRequests();
             int leader = leader();
             if (leader < 0) {
                 throw new IOException("the leader is gone by itself");
             }
             stop(leader);
             awaitServing();
-            converse();
+            sendRequests();
             if (i == SERVERS - 1) {
-                loseData(leader);
+                discardData(leader);
             }
             start(leader);
         }
@@ -81,8 +81,8 @@ final class EnsembleRehearsal {
         }
     }
 
-    /** So that it is sent a snapshot. */
-    private void loseData(int i) throws IOException {
+    /** Moves the server's data away, so that the leader must send it a snapshot. */
+    private void discardData(int i) throws IOException {
         Path data = configs.get(i).storage().dataDir();
         Files.move(data.resolve("version-2"), data.resolve("lost"));
     }
@@ -98,26 +98,26 @@ final class EnsembleRehearsal {
         servers[i] = null;
     }
 
-    private void converse() throws IOException {
+    private void sendRequests() throws IOException {
         for (PaddockServer server : servers) {
             if (server != null) {
-                converse(server.clientAddress().getPort());
+                sendRequests(server.clientAddress().getPort());
             }
         }
     }
 
-    /** Who has just begun to serve may still turn the first one away. */
-    private static void converse(int port) throws IOException {
+    /** Retries, because a server that has just started serving may still refuse the first connection. */
+    private static void sendRequests(int port) throws IOException {
         long start = System.nanoTime();
         while (true) {
             try {
-                Rehearsal.converse(port);
+                Rehearsal.sendRequests(port);
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() - start > LIMIT.toNanos()) {
                     throw e;
                 }
-                LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+                LockSupport.parkNanos(POLL_NANOS);
             }
         }
     }
@@ -133,15 +133,15 @@ final class EnsembleRehearsal {
 
     private void awaitServing() throws IOException {
         long start = System.nanoTime();
-        while (leader() < 0 || !allServe()) {
+        while (leader() < 0 || !allServing()) {
             if (System.nanoTime() - start > LIMIT.toNanos()) {
                 throw new IOException("three servers of this machine have no leader after " + LIMIT);
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    private boolean allServe() {
+    private boolean allServing() {
         for (PaddockServer server : servers) {
             if (server != null && server.mode() == Mode.NOT_SERVING) {
                 return false;
@@ -150,25 +150,25 @@ final class EnsembleRehearsal {
         return true;
     }
 
-    /** The lines of {@code zoo.cfg}, with ports that are free now. */
+    /** Returns the {@code server.N} lines for {@code zoo.cfg}, with ports that are currently free. */
     private static String members() throws IOException {
         StringBuilder lines = new StringBuilder();
-        List<ServerSocket> taken = new ArrayList<>();
+        List<ServerSocket> reserved = new ArrayList<>();
         try {
             for (int sid = 1; sid <= SERVERS; sid++) {
-                lines.append("server.%d=127.0.0.1:%d:%d%n".formatted(sid, freePort(taken), freePort(taken)));
+                lines.append("server.%d=127.0.0.1:%d:%d%n".formatted(sid, freePort(reserved), freePort(reserved)));
             }
         } finally {
-            for (ServerSocket socket : taken) {
+            for (ServerSocket socket : reserved) {
                 socket.close();
             }
         }
         return lines.toString();
     }
 
-    private static int freePort(List<ServerSocket> taken) throws IOException {
+    private static int freePort(List<ServerSocket> reserved) throws IOException {
         ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        taken.add(socket);
+        reserved.add(socket);
         return socket.getLocalPort();
     }
 }

@@ -14,19 +14,18 @@ import java.util.Properties;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /**
- * Short lives of servers, to be recorded: under {@code -XX:ArchiveClassesAtExit} it leaves an archive of the classes
- * that a start and the first requests need. First a server that is alone, then members of an {@link EnsembleRehearsal
- * ensemble}; the last finds the data of the first, and goes through the main class that operators start, so that the same
- * classes are met in the same way.
+ * Runs servers briefly, so that {@code -XX:ArchiveClassesAtExit} creates a CDS archive of the classes that a start and the first requests
+ * need. It runs a standalone server, then an {@link EnsembleRehearsal ensemble}, and then the standalone server again. The last run loads
+ * the data of the first, and uses the main class that operators start, so that it loads the same classes as a real start.
  *
- * <p>{@code Rehearsal <folder>}: the folder exists, is empty, and is the caller's to remove. Exit code 0 if the servers
- * served and stopped; after any other what was recorded is of no use.
+ * <p>Usage: {@code Rehearsal <folder>}. The folder must exist and be empty, and the caller must delete it afterwards. The exit code is 0 if
+ * the servers served requests and stopped. After any other exit code, the archive must be discarded.
  */
 public final class Rehearsal {
 
     private Rehearsal() {}
 
-    @SuppressWarnings("CatchAndPrintStackTrace") // There may be no log, and whoever started this looks here.
+    @SuppressWarnings("CatchAndPrintStackTrace") // There may be no log, so print to standard error.
     public static void main(String[] arguments) {
         if (arguments.length != 1) {
             System.err.println("Usage: Rehearsal folder");
@@ -37,10 +36,10 @@ public final class Rehearsal {
         try {
             rehearse(Path.of(arguments[0]));
             code = 0;
-        } catch (Exception | Error e) { // Whatever it is: the threads of a server would keep this process.
+        } catch (Exception | Error e) { // Catch everything, or server threads would keep the JVM alive.
             e.printStackTrace();
         }
-        // Stops the last server, by its shutdown hook.
+        // The shutdown hook stops the last server.
         System.exit(code);
     }
 
@@ -54,23 +53,23 @@ public final class Rehearsal {
                 admin.serverPort=0
                 """.formatted(
                         TextFile.propertyValue(folder.resolve("data").toString())));
-        leaveData(config);
-        EnsembleRehearsal.play(folder);
-        converse(start(config, Files.createFile(folder.resolve("report"))));
+        createData(config);
+        EnsembleRehearsal.run(folder);
+        sendRequests(start(config, Files.createFile(folder.resolve("report"))));
     }
 
-    private static void leaveData(Path config) throws IOException, InterruptedException {
+    private static void createData(Path config) throws IOException, InterruptedException {
         if (!(ServerConfigReader.read(config, new Properties()) instanceof ConfigResult.Accepted accepted)) {
             throw new IOException(config + " was refused");
         }
         PaddockServer server = new PaddockServer(
                 accepted.config(), (thread, cause) -> Runtime.getRuntime().halt(1));
         server.start();
-        converse(server.clientAddress().getPort());
+        sendRequests(server.clientAddress().getPort());
         server.stop();
     }
 
-    /** The port of a server of this process. A start that fails ends the process. */
+    /** Starts a server in this process, and returns its client port. A failed start exits the process. */
     private static int start(Path config, Path report) throws IOException {
         System.setProperty(Main.START_REPORT, report.toString());
         System.setProperty(StartErrors.PROPERTY, report + ".errors");
@@ -78,9 +77,9 @@ public final class Rehearsal {
         return Integer.parseInt(Files.readAllLines(report).get(0));
     }
 
-    static void converse(int port) throws IOException {
-        RehearsalClient.askWord(port, "ruok");
-        RehearsalClient.askWord(port, "srvr");
+    static void sendRequests(int port) throws IOException {
+        RehearsalClient.sendFourLetterCommand(port, "ruok");
+        RehearsalClient.sendFourLetterCommand(port, "srvr");
         try (RehearsalClient client = RehearsalClient.connect(port)) {
             client.writeAndRead();
         }

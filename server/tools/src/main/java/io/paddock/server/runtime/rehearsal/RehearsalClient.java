@@ -25,10 +25,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** What a first client asks of a server, over a blocking socket. For one thread. */
+/** A minimal blocking client that sends the requests typical of a server's first client. Used by one thread. */
 final class RehearsalClient implements AutoCloseable {
 
-    private static final int LIMIT_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -41,11 +41,11 @@ final class RehearsalClient implements AutoCloseable {
         out = new DataOutputStream(socket.getOutputStream());
     }
 
-    /** With a session. */
+    /** Connects and opens a session. */
     static RehearsalClient connect(int port) throws IOException {
         RehearsalClient client = new RehearsalClient(port);
         WireOutput request = new WireOutput();
-        new ConnectRequest(0, 0, LIMIT_MS, 0, new byte[SessionPassword.BYTES], true, false).write(request);
+        new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[SessionPassword.BYTES], true, false).write(request);
         client.send(request);
         if (ConnectResponse.read(client.receive()).isRefusal()) {
             throw new IOException("no session");
@@ -53,23 +53,23 @@ final class RehearsalClient implements AutoCloseable {
         return client;
     }
 
-    static void askWord(int port, String word) throws IOException {
+    static void sendFourLetterCommand(int port, String command) throws IOException {
         try (Socket socket = open(port)) {
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().readAllBytes();
         }
     }
 
     void writeAndRead() throws IOException {
         Path path = Path.of("/rehearsal");
-        ask(new Auth(0, "digest", "rehearsal:none".getBytes(StandardCharsets.US_ASCII)));
-        ask(new Create(OpCode.CREATE, path, new byte[] {1}, Acl.OPEN, CreateMode.EPHEMERAL));
-        ask(new GetData(path, true));
-        ask(new GetChildren2(Path.ROOT, false));
-        ask(new CloseSession());
+        call(new Auth(0, "digest", "rehearsal:none".getBytes(StandardCharsets.US_ASCII)));
+        call(new Create(OpCode.CREATE, path, new byte[] {1}, Acl.OPEN, CreateMode.EPHEMERAL));
+        call(new GetData(path, true));
+        call(new GetChildren2(Path.ROOT, false));
+        call(new CloseSession());
     }
 
-    private void ask(ClientRequest request) throws IOException {
+    private void call(ClientRequest request) throws IOException {
         WireOutput content = new WireOutput();
         new RequestHeader(++xid, request.op().code()).write(content);
         request.write(content);
@@ -94,7 +94,7 @@ final class RehearsalClient implements AutoCloseable {
 
     private static Socket open(int port) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(LIMIT_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         socket.setTcpNoDelay(true);
         return socket;
     }
