@@ -1,6 +1,6 @@
 package org.apache.zookeeper;
 
-/** The older program that tells the version, in three lengths. */
+/** ZooKeeper's older main class for printing the version, in full, short or revision form. */
 public final class Version {
 
     private static final String USAGE = """

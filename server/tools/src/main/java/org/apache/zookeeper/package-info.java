@@ -1,10 +1,11 @@
 /**
- * Programs under the names that manuals, unit files and scripts of ZooKeeper call with {@code java -cp "lib/*"}. Each hands
- * over to ours, with the arguments, output and exit code of the original.
+ * Main classes under the names that ZooKeeper's manuals, unit files and scripts run with {@code java -cp "lib/*"}. Each delegates to
+ * Paddock's implementation, with the same arguments, output and exit code as in ZooKeeper.
  *
- * <p>An application may have Apache's client beside our server on its class path, and that client needs some of these names
- * itself. So the packages below {@code org.apache} are packed into a jar of their own, {@code zookeeper-<release>.jar} in
- * {@code lib} of the distribution. Of those, only {@code QuorumPeerMain} and {@code PurgeTxnLog} are in the server's jar there, too,
- * for class paths that name it, and none is in the artifact that applications depend on. No other class of ours may need them, but for the rehearsal, which runs in the distribution only.
+ * <p>An application may have both ZooKeeper's client and Paddock's server on its class path, and that client needs some of these class
+ * names itself. The packages below {@code org.apache} therefore go into a separate jar, {@code lib/zookeeper-<release>.jar} in the
+ * distribution. Only {@code QuorumPeerMain} and {@code PurgeTxnLog} are also in the distribution's server jar, for class paths that name
+ * that jar. None of these classes is in the artifact that applications depend on. No other Paddock class may depend on them, except the CDS
+ * warm-up, which runs only in the distribution.
  */
 package org.apache.zookeeper;

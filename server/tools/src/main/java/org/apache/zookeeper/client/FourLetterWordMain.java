@@ -3,7 +3,7 @@ package org.apache.zookeeper.client;
 import io.paddock.client.FourLetterWord;
 import java.io.IOException;
 
-/** The program that asks a four-letter word where there is no {@code nc}; health checks of containers call it. */
+/** Sends a four-letter command and prints the response. Container health checks use it where {@code nc} is not installed. */
 public final class FourLetterWordMain {
 
     private static final String USAGE = "Usage: FourLetterWordMain <host> <port> <cmd> <secure(optional)>";
@@ -18,20 +18,20 @@ public final class FourLetterWordMain {
         try {
             int port = Integer.parseInt(args[1]);
             boolean secure = args.length == 4 && Boolean.parseBoolean(args[3]);
-            String answer = secure
+            String response = secure
                     ? FourLetterWord.askOverTls(args[0], port, args[2])
                     : FourLetterWord.ask(args[0], port, args[2]);
-            // Whole lines, then an empty one, whatever the answer ends with.
-            answer.lines().forEach(System.out::println);
+            // Print complete lines and then an empty line, however the response ends.
+            response.lines().forEach(System.out::println);
             System.out.println();
         } catch (NumberFormatException e) {
-            end("The port " + args[1] + " is not a number from 1 to 65535.");
+            fail("The port " + args[1] + " is not a number from 1 to 65535.");
         } catch (IOException | IllegalArgumentException e) {
-            end(e.getMessage());
+            fail(e.getMessage());
         }
     }
 
-    private static void end(String reason) {
+    private static void fail(String reason) {
         System.err.println(reason);
         System.exit(1);
     }

@@ -1,2 +1,2 @@
-/** The program that asks a four-letter word, by ZooKeeper's name. */
+/** The tool that sends a four-letter command, under ZooKeeper's class name. */
 package org.apache.zookeeper.client;

@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.paddock.server.toolkit.TxnLogToolkit;
 
-/** The main class that prints a transaction log in ZooKeeper's manuals up to release 3.5: {@code LogFormatter FILE}. */
+/** Prints a transaction log, under the class name that ZooKeeper's manuals use up to release 3.5: {@code LogFormatter FILE}. */
 public final class LogFormatter {
 
     private LogFormatter() {}

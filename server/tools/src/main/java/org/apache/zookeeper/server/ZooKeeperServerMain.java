@@ -3,9 +3,9 @@ package org.apache.zookeeper.server;
 import io.paddock.server.runtime.Main;
 
 /**
- * The name that unit files and containers start a standalone server by: with a configuration file, or with a port, a folder
- * and at will the tick and the most connections of one address. Members that the file lists are heeded: what is one of an
- * ensemble never serves alone.
+ * The main class with which unit files and containers start a standalone server. The arguments are either a configuration file, or a port,
+ * a data directory, and optionally {@code tickTime} and {@code maxClientCnxns}. If the file lists ensemble members, the server runs as a
+ * member, because a member must never serve standalone.
  */
 public final class ZooKeeperServerMain {
 

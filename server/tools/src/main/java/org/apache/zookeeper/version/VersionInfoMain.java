@@ -2,7 +2,7 @@ package org.apache.zookeeper.version;
 
 import io.paddock.server.admin.Version;
 
-/** The name that scripts ask for the version by. */
+/** Prints the version, under the class name that scripts for ZooKeeper use. */
 public final class VersionInfoMain {
 
     private VersionInfoMain() {}

@@ -1,2 +1,2 @@
-/** The program that tells the version, by ZooKeeper's name. */
+/** The tool that prints the version, under ZooKeeper's class name. */
 package org.apache.zookeeper.version;

@@ -6,8 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
- * The program that manuals name for {@code zookeeper.DigestAuthenticationProvider.superDigest} and for ids of the scheme
- * {@code digest}: of each argument {@code user:password} it tells what the server knows that user by.
+ * The tool that computes values for {@code zookeeper.DigestAuthenticationProvider.superDigest} and IDs for the {@code digest} scheme. For
+ * each argument {@code user:password}, it prints the ID by which the server identifies that user.
  */
 public final class DigestAuthenticationProvider {
 
@@ -15,7 +15,7 @@ public final class DigestAuthenticationProvider {
 
     private DigestAuthenticationProvider() {}
 
-    /** {@code user:<base64 of the hash of all that>}; the user ends at the first colon. */
+    /** Returns {@code user:<hash>}, where the hash covers the whole argument and is in Base64. The user name ends at the first colon. */
     public static String generateDigest(String idPassword) throws NoSuchAlgorithmException {
         MessageDigest hash = MessageDigest.getInstance(System.getProperty(ALGORITHM, "SHA1"));
         byte[] digest = hash.digest(idPassword.getBytes(StandardCharsets.UTF_8));

@@ -1,2 +1,2 @@
-/** The maker of digests by ZooKeeper's name. */
+/** The digest generator under ZooKeeper's class name. */
 package org.apache.zookeeper.server.auth;
