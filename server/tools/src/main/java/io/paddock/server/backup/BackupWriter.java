@@ -199,7 +199,8 @@ final class BackupWriter {
      */
     private boolean serverStillHas(Backup backup) throws BackupProblem, IOException {
         Path original = source.snapshots().resolve(backup.snapshot().name());
-        return Sha256.of(original, throttle).equals(backup.manifest().files().get(0).sha256());
+        return Sha256.of(original, throttle)
+                .equals(backup.manifest().files().get(0).sha256());
     }
 
     /** Returns the end of the period. The server may apply a transaction before logging it, in which case the copy is not up to date. */

@@ -99,7 +99,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         }
     }
 
-    /** @param saslProblem receives a message if the JAAS file is unusable */
+    /** Returns a client builder with these settings. {@code saslProblem} receives a message if the JAAS file is unusable. */
     public ClientBuilder builder(String connectString, Consumer<String> saslProblem) throws IOException {
         ClientBuilder builder =
                 Client.builder(connectString).sessionTimeout(SESSION_TIMEOUT).connectionWait(CONNECTION_WAIT);

@@ -360,7 +360,7 @@ public final class MemberSearch {
         return member.url() != null || (member.address() != null && addresses.contains(member.address()));
     }
 
-    /** @param address null if the lookup failed */
+    /** Returns true if the address belongs to this machine. Returns false for null, which means that the DNS lookup failed. */
     public static boolean isThisMachine(InetAddress address) {
         try {
             return address != null

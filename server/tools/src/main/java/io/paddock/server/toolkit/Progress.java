@@ -19,7 +19,7 @@ public final class Progress {
     private long nextNanos;
     private int shownLength;
 
-    /** @param terminal null to show no progress */
+    /** Creates an indicator that prints to {@code terminal}, or prints nothing if that is null. */
     public Progress(PrintStream terminal) {
         this.terminal = terminal;
     }

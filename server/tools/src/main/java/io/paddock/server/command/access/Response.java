@@ -57,8 +57,8 @@ record Response(String server, Map<String, Object> fields) {
                 List<Action> actions = cast(use.get("actions"), String.class).stream()
                         .map(name -> Action.valueOf(name.toUpperCase(Locale.ROOT)))
                         .toList();
-                rows.add(new Row(
-                        identities, (String) use.get("path"), (Boolean) use.get("below"), actions, (Long) use.get("count")));
+                rows.add(new Row(identities, (String) use.get("path"), (Boolean) use.get("below"), actions, (Long)
+                        use.get("count")));
             }
         }
         return rows;

@@ -63,8 +63,8 @@ final class SessionClients {
         List<Member> reachable = members.list().stream()
                 .filter(member -> !failures.containsKey(member))
                 .toList();
-        for (Members.Result<Excerpt> result :
-                new Members(reachable, members.ensemble(), members.settings()).askAll(admin -> fetchExcerpt(admin, sessions))) {
+        for (Members.Result<Excerpt> result : new Members(reachable, members.ensemble(), members.settings())
+                .askAll(admin -> fetchExcerpt(admin, sessions))) {
             if (result.failure() == null) {
                 excerpts.add(result.value());
             } else {

@@ -275,8 +275,8 @@ final class Join extends MemberStep {
             // Another server may still own the port. A session ID begins with the lowest byte of its server's ID.
             long respondingId = session.client().session().orElseThrow().id() >>> 56;
             if (respondingId != (self.sid() & 0xff)) {
-                throw new IOException("server " + respondingId + " answers at " + address + ", and not server " + self.sid()
-                        + ". Stop it, or choose another clientPort, and try again");
+                throw new IOException("server " + respondingId + " answers at " + address + ", and not server "
+                        + self.sid() + ". Stop it, or choose another clientPort, and try again");
             }
         }
     }

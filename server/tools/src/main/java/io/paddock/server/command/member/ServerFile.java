@@ -105,7 +105,9 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
             plain = known.client();
             secure = known.secureClient();
         }
-        plain = plain == null && secure == null ? new ClientAddress(WILDCARD_ADDRESS, ConnectString.DEFAULT_PORT) : plain;
+        plain = plain == null && secure == null
+                ? new ClientAddress(WILDCARD_ADDRESS, ConnectString.DEFAULT_PORT)
+                : plain;
         return new Peer(self.sid(), self.addresses(), self.voter(), plain, secure);
     }
 
@@ -226,7 +228,9 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         boolean hasOneVoter = members.stream().filter(Peer::voter).count() == 1;
         String kept = PropertyLines.without(
                 text,
-                key -> Keys.isMemberKey(key) || REPLACED.contains(key) || (hasOneVoter && key.equals("standaloneEnabled")));
+                key -> Keys.isMemberKey(key)
+                        || REPLACED.contains(key)
+                        || (hasOneVoter && key.equals("standaloneEnabled")));
         List<String> all = new ArrayList<>(kept.lines().toList());
         if (value("dataDir") == null) {
             all.add("dataDir=" + TextFile.propertyValue(defaultData.toString()));

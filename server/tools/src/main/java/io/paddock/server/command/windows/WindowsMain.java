@@ -148,10 +148,8 @@ public final class WindowsMain {
 
     private int snapshot(Invocation call, List<String> args)
             throws IOException, InterruptedException, ReflectiveOperationException {
-        String tool = args.stream()
-                .filter(arg -> !arg.equals("--json"))
-                .findFirst()
-                .orElse("");
+        String tool =
+                args.stream().filter(arg -> !arg.equals("--json")).findFirst().orElse("");
         args.remove(tool);
         return switch (tool) {
             case "dump" -> {

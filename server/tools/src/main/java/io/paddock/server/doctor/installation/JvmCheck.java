@@ -69,7 +69,8 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
         try {
             Path scratch = Files.createTempDirectory("paddock-doctor");
             try {
-                new JvmCheck(jvm, scratch, report).checkFlags(home.resolve("bin/java").toAbsolutePath());
+                new JvmCheck(jvm, scratch, report)
+                        .checkFlags(home.resolve("bin/java").toAbsolutePath());
             } finally {
                 try (Stream<Path> files = Files.walk(scratch)) {
                     files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);

@@ -188,8 +188,9 @@ final class LogbackDryRun {
             // A SiftingAppender creates its inner appender later, for each key.
             processor.addHandler(
                     AppenderModel.class,
-                    (logs, state) ->
-                            state.peekObject() instanceof Appender ? new NOPModelHandler(logs) : new StubAppenderHandler(logs));
+                    (logs, state) -> state.peekObject() instanceof Appender
+                            ? new NOPModelHandler(logs)
+                            : new StubAppenderHandler(logs));
             // Any other parent is a stub appender or the context, whose child elements could open files.
             processor.addHandler(
                     ImplicitModel.class,

@@ -25,7 +25,7 @@ public final class Report {
     private final Map<String, Long> figures = new LinkedHashMap<>();
     private final List<String> summary = new ArrayList<>();
 
-    /** @param target the file or the connect string that is checked */
+    /** Creates an empty report. {@code target} is the file or the connect string that is checked. */
     public Report(String target) {
         this.target = target;
     }
