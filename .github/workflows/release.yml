@@ -39,6 +39,8 @@ jobs:
           .ci/release-files "$GITHUB_REF_NAME" "$IMAGE"
           docker build -f deploy/container/Containerfile -t "$IMAGE:$VERSION" --build-arg "VERSION=$VERSION" --build-arg "REVISION=$GITHUB_SHA" \
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+      - name: Start the image
+        run: .ci/start-image "$IMAGE:$VERSION" "$VERSION"
       - name: Publish the image, the chart and the files
         env:
           GH_TOKEN: ${{ github.token }}

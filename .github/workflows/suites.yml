@@ -57,13 +57,19 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # Every user can write to the tool cache, so the doctor does not run a JDK from there as root.
+      - name: Install JDK 25
+        if: contains(matrix.step, 'jdk25')
+        run: |
+          cp -R "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25
+          chmod -R go-w /usr/lib/jvm/temurin-25
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
           post-cleanup: none
-      - run: JDK25_HOME=$JAVA_HOME_25_X64 src-test/run "$OCCASION" --install "$STEP"
+      - run: src-test/run "$OCCASION" --install "$STEP"
         env:
           STEP: ${{ matrix.step }}
       - if: failure()
