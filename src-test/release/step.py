@@ -3,6 +3,7 @@
 import fnmatch
 import re
 from dataclasses import dataclass, field
+from datetime import date
 from pathlib import Path
 
 OCCASIONS = ("change", "nightly", "release")
@@ -46,12 +47,20 @@ class Step:
     """In the release check, Maven also runs the linter, the format check and Javadoc. They take minutes, so one step for each JDK has them."""
     jdk: int | None = 17
     """None leaves JAVA_HOME and PATH as they are."""
+    nights: tuple[int, int] = (1, 0)
+    """A nightly run includes the step if the day's number, divided by the first value, leaves the second."""
+    parts: tuple["Step", ...] = ()
+    """Smaller steps that together do the same. The workflows run these instead, at the same time."""
     minutes_max: float = 120
     """Ends a step that hangs. A step should need at most 45 minutes."""
 
     def may_skip(self, test_class: str, case: str) -> bool:
         """A report adds parameters and indexes to the name of a method."""
         return test_class in self.skips or any(f"{test_class}#{word}" in self.skips for word in re.findall(r"\w+", case))
+
+    def is_due(self, day: date) -> bool:
+        period, remainder = self.nights
+        return day.toordinal() % period == remainder
 
     def depends_on(self, path: str, is_lone_test: bool) -> bool:
         if is_lone_test and self.tests:
@@ -60,10 +69,11 @@ class Step:
 
 
 def select(steps: list[Step], patterns: list[str]) -> list[Step]:
-    """Returns the matching steps in the order of the patterns, or all steps if there is no pattern."""
+    """Returns the matching steps in the order of the patterns, or all steps if there is no pattern. Only its full name selects a part."""
     selected = []
     for pattern in patterns or ["*"]:
         matching = [step for step in steps if fnmatch.fnmatch(step.name, pattern)]
+        matching += [part for step in steps for part in step.parts if part.name == pattern]
         if not matching:
             raise LookupError(f"no step matches '{pattern}'")
         selected += matching

@@ -4,6 +4,7 @@ A step runs nightly and for a release, unless it names its occasions.
 """
 
 import os
+from dataclasses import replace
 
 from releases import COMMITS
 from step import OCCASIONS, Step
@@ -13,6 +14,11 @@ ZOOKEEPER_VERSIONS = ("3.5.10", "3.6.4", "3.7.2", "3.8.0", "3.8.4", "3.9.6", "3.
 
 BUILD = "./mvnw -B -q -DskipTests -pl server -am package"
 VERIFY = "./mvnw -B -ntp verify -Dsurefire.failIfNoSpecifiedTests=false"
+
+# The values of Step.nights. A release runs every step.
+EVERY_NIGHT = (1, 0)
+NIGHTS_OF_JDK = {17: (2, 0), 25: (2, 1)}
+SUNDAYS = (7, 0)
 
 EVERYTHING = ("",)
 MANUAL_AND_DEPLOY = ("docs/", "deploy/", "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
@@ -93,7 +99,11 @@ def maven(name: str, module: str, tests: str, options: str, **more) -> Step:
     return Step(name, command, (module + "/",), classes(tuple(tests.split(","))), **more)
 
 
-def verify(name: str, options: str, occasion: str) -> Step:
+def nights_of_release(version: str) -> tuple[int, int]:
+    return SUNDAYS if version.startswith("0.") else EVERY_NIGHT
+
+
+def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ()) -> Step:
     """The README's test command, with any user and JDK. It continues after a failed test, so that one run shows all failures."""
     return Step(
         name,
@@ -104,13 +114,14 @@ def verify(name: str, options: str, occasion: str) -> Step:
         skips=SUITE_SKIPS + NEED_A_NEWER_JDK + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
         programs=SUITE_PROGRAMS + BROWSER,
         jdk=None,
+        parts=parts,
         minutes_max=70,
     )
 
 
 def suite(jdk: int) -> list[Step]:
     """-Dtest selects the tests of all tiers, and -Dlong makes them run at CI's size."""
-    common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True}
+    common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True, "nights": NIGHTS_OF_JDK[jdk]}
     rest = ",".join(["**/*Test", "!**/*$*", *(f"!io/paddock/{package}/**/*" for package, _, _ in SUITE_PARTS.values())])
     steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, programs=SUITE_PROGRAMS, lint=True, **common)]
     for name, (package, module, reads) in SUITE_PARTS.items():
@@ -118,6 +129,14 @@ def suite(jdk: int) -> list[Step]:
         programs = SUITE_PROGRAMS + (BROWSER if name == "server" else ())
         steps.append(Step(f"jdk{jdk}-{name}", command, (module + "/", *reads), programs=programs, **common))
     return steps
+
+
+def long_tier_parts() -> tuple[Step, ...]:
+    """The suite's parts, without the tests of the extended tier."""
+    return tuple(
+        replace(part, name=part.name.replace("jdk17", "long"), command=part.command + " -DexcludedGroups=extended", occasions=("change",))
+        for part in suite(17)
+    )
 
 
 STEPS = [
@@ -133,7 +152,7 @@ STEPS = [
         jdk=None,
     ),
     # The other occasions have larger steps in place of the next three. The first build must be one with the linter, or it finds nothing to compile.
-    verify("long-tier", "-Dlong", "change"),
+    verify("long-tier", "-Dlong", "change", long_tier_parts()),
     Step(
         "previous-release",
         "src-test/cluster/mixed-releases latest MixedReleasesTest,MixedReleaseClientsTest",
@@ -160,7 +179,10 @@ STEPS = [
     Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), programs=NPM, jdk=None),
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/"), packages=("prometheus", "openssl")),
     Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",), packages=KAZOO),
-    *(Step(f"consumers-jdk{jdk}", "src-test/consumers/run", ("src-test/consumers/", "docs/"), jdk=jdk) for jdk in (17, 25)),
+    *(
+        Step(f"consumers-jdk{jdk}", "src-test/consumers/run", ("src-test/consumers/", "docs/"), jdk=jdk, nights=nights)
+        for jdk, nights in NIGHTS_OF_JDK.items()
+    ),
     Step(
         "clickhouse",
         f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore",
@@ -175,7 +197,7 @@ STEPS = [
         programs=(("/usr/lib/wine/wine64", "wine64"),),
         packages=("wine",),
     ),
-    Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING),
+    Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING, root=True),
     Step(
         "packages-install",
         f'{BUILD} && earlier=$(src-test/support/release-distribution {RELEASES[-1]}) && src-test/packages/install "$earlier"',
@@ -251,7 +273,10 @@ STEPS = [
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
     maven("all-leaks", "src-test/cluster", "LeakTest", "-Dleaks=all"),
     maven("procedures", "src-test/cluster", "OperatorProcedures", "-Dprocedures=."),
-    *(Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS) for each in RELEASES),
+    *(
+        Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS, nights=nights_of_release(version))
+        for version, each in COMMITS.items()
+    ),
     *(
         Step(f"old-tools-{each}", f"src-test/cluster/mixed-releases {each} ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",))
         for each in RELEASES[RELEASES.index(COMMITS["1.0.0"]) :]  # Earlier releases have no bin/paddock.
@@ -278,6 +303,7 @@ STEPS = [
         f"src-test/cluster/mixed-releases 0.3.0 '{','.join(OLDER_SERVER_TESTS)}'",
         (*CLUSTER, "client/tests/", "server/tools/tests/"),
         classes(OLDER_SERVER_TESTS),
+        nights=nights_of_release("0.3.0"),
     ),
     maven(
         f"release-{COMMITS['1.1.0']}-secret",  # The last release without sessionSecretFile.

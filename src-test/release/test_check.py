@@ -10,6 +10,7 @@ import sys
 import tempfile
 import unittest
 from collections import defaultdict
+from datetime import date, timedelta
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -141,6 +142,15 @@ class CheckTest(RepositoryCase):
         self.assertEqual(self.check(), {"program": "MISSING", "jdk": "MISSING", "script": "MISSING"})
         self.assertRegex(self.output, "(?s)apt-get install its-package.*JDK999_HOME.*install foo")
 
+    def test_only_the_steps_of_the_workflows_run_in_a_container(self) -> None:
+        if os.geteuid() != 0:
+            self.skipTest("a container needs root")
+        self.commit("src-test/release/container", '#!/bin/sh\necho "$@" >>../ran')
+        self.define(a={"command": "false", "tests": ("OneTest",)}, b={"command": "echo b >>../ran", "own_machine": True})
+        self.assertEqual(self.check("--container"), {"a": "passed", "b": "passed"})
+        self.assertEqual((self.work / "clone-release-check/ran").read_text(), "release a\nb\n")
+        self.assertEqual(self.output.count("in a container"), 1)
+
     def test_a_step_that_hangs_fails(self) -> None:
         self.define(a={"command": "tail -f /dev/null", "minutes_max": 0.002})
         self.assertEqual(self.check(), {"a": "FAILED"})
@@ -210,6 +220,19 @@ class RunTest(RepositoryCase):
         self.assertIn("no step matches 'a'", self.last_line(2, "nightly", "a"))
         self.assertEqual(json.loads(self.last_line(0, "release", "--matrix")), ["b"])
 
+    def test_the_workflows_get_the_parts_of_a_step(self) -> None:
+        parts = "(Step('a1', 'echo first', (), jdk=None), Step('a2', 'false', (), jdk=None))"
+        self.commit("src-test/release/steps.py", f"from step import Step\nSTEPS = [Step('a', 'true', (), jdk=None, parts={parts})]\n")
+        self.assertEqual(json.loads(self.last_line(0, "release", "--matrix")), ["a1", "a2"])
+        self.assertEqual(self.last_line(0, "release", "a*"), "1 passed, 0 failed, 0 skipped")
+        self.assertEqual(self.last_line(1, "release", "a2"), "0 passed, 1 failed, 0 skipped")
+
+    def test_only_a_nightly_run_without_names_omits_the_steps_that_are_not_due(self) -> None:
+        self.define(a={}, never={"nights": (1, 1)})
+        self.assertEqual(json.loads(self.last_line(0, "nightly", "--matrix")), ["a"])
+        self.assertEqual(json.loads(self.last_line(0, "nightly", "--matrix", "*")), ["a", "never"])
+        self.assertEqual(json.loads(self.last_line(0, "release", "--matrix")), ["a", "never"])
+
     def test_a_run_continues_and_names_every_failure_and_unexpected_skip(self) -> None:
         self.define(
             script={"command": "false"},
@@ -266,8 +289,9 @@ class StepsTest(unittest.TestCase):
         sources = defaultdict(list)
         for file in root.glob("**/src/test/java/**/*.java"):
             sources[file.stem].append(file)
-        self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
-        for step in STEPS:
+        steps = [*STEPS, *(part for step in STEPS for part in step.parts)]
+        self.assertEqual(len({step.name for step in steps}), len(steps))
+        for step in steps:
             with self.subTest(step=step.name):
                 self.assertTrue(step.occasions and set(step.occasions) <= set(OCCASIONS), step.occasions)
                 for path in (*step.reads, *re.findall(r"(?:^| )((?:src-test|server|client)/[\w/.-]+)", step.command)):
@@ -275,6 +299,12 @@ class StepsTest(unittest.TestCase):
                 for test in (*step.tests, *step.skips, *re.findall(r"\w+#\w+", step.command)):
                     name, _, method = test.partition("#")
                     self.assertTrue(any(f"void {method}" in file.read_text() for file in sources[name]), test)
+
+    def test_each_night_has_one_jdk_and_each_week_has_every_step(self) -> None:
+        week = [date(2027, 1, 4) + timedelta(days) for days in range(7)]
+        for day in week:
+            self.assertEqual(len({step.jdk for step in STEPS if step.name.startswith("jdk") and step.is_due(day)}), 1)
+        self.assertEqual([step.name for step in STEPS if not any(map(step.is_due, week))], [])
 
 
 if __name__ == "__main__":
