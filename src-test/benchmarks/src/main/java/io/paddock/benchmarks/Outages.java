@@ -55,6 +55,7 @@ final class Outages implements Workload {
                 new Outages("cut-off-follower-3s", true, Outages::followerBriefly),
                 new Outages("cut-off-follower-for-good", true, Outages::followerForGood),
                 new Outages("cut-off-leader", true, Outages::leader),
+                new Outages("first-failover", false, Outages::firstFailover),
                 new Outages("many-sessions-failover", false, Outages::failoversWithManySessions),
                 new Outages("recurring-pauses", false, Outages::recurringPauses));
     }
@@ -116,6 +117,22 @@ final class Outages implements Workload {
         }
         ensemble.cutOff(old, Duration.ZERO);
         trial.time("from the end of the outage until it serves", old::awaitServed);
+    }
+
+    /** No follower has been a leader yet, so the successor runs that code for the first time. */
+    private static void firstFailover(BenchedEnsemble ensemble, Trial trial) throws IOException {
+        ensemble.start();
+        BenchedServer leader = ensemble.leader();
+        BenchedServer follower = ensemble.follower();
+        try (FrameSocket client = FrameSocket.withSession(follower.port())) {
+            BooleanSupplier settled = after(PEACE.multipliedBy(2));
+            while (!settled.getAsBoolean()) {
+                client.ask(WRITE);
+                LockSupport.parkNanos(ASK_AGAIN.toNanos());
+            }
+            leader.signal("KILL");
+            trial.time("first write after SIGKILL", () -> write(client, follower));
+        }
     }
 
     private static void failoversWithManySessions(BenchedEnsemble ensemble, Trial trial) throws IOException {

@@ -16,7 +16,6 @@ import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.Following;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.wire.RecordedVoters;
@@ -42,9 +41,6 @@ final class EnsembleMember implements RunMode {
     private final RecoveryLog recoveryLog;
     private final PeerNetwork network;
     private final Replica replica;
-
-    /** Whether this server has led, or has warmed up the code for leading. */
-    private boolean warmedUp;
 
     EnsembleMember(
             ServerParts parts, RecoveredState recovered, AclRules acls, ReplicaListener listener, Beginning beginning)
@@ -106,10 +102,6 @@ final class EnsembleMember implements RunMode {
     }
 
     private void onJoined(EnsembleRole role) {
-        if (!warmedUp && role instanceof Following) {
-            RoleRehearsal.begin(); // A follower has time to warm up; a new leader does not.
-        }
-        warmedUp = true;
         storage.onJoined(role);
         restoration.onJoined();
     }

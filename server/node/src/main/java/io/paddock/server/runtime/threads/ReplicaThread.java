@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.paddock.server.journal.ServerEvent.Paused;
 import io.paddock.server.metrics.Counters;
-import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaDriver;
@@ -25,12 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 
 /**
  * The thread that owns the replica. It waits for inputs or the next tick, reads the clocks, and runs a step of the {@link
- * ReplicaDriver}. In an ensemble it waits on the connections to the other servers, and runs their I/O between steps. On a standalone
- * server, other threads may run {@link InlineSteps} while it sleeps.
+ * ReplicaDriver}. In an ensemble it waits on the connections to the other servers, and runs their I/O between steps.
  *
  * <p>Any thread may call a method unless its comment says otherwise.
  */
@@ -49,10 +46,6 @@ public final class ReplicaThread {
     private final Counters counters;
     private final StepMeter meter;
     private final ReplicaDriver driver;
-    private final InlineSteps inline;
-
-    /** False in an ensemble, where a step writes to sockets that only this thread may use. */
-    private final boolean lendsReplica;
 
     // Set before the start.
     private Consumer<List<Proposal>> log;
@@ -99,11 +92,9 @@ public final class ReplicaThread {
         this.thread = loop == null ? new Thread(this::run, NAME) : loop.newDriver(NAME, this::run);
         this.mailbox = new Mailbox<>(waiting);
         this.meter = new StepMeter(counters, this::replica);
-        Host host = new Host();
-        this.driver = new ReplicaDriver(tickMs, tickIntervalMs, gate, host, meter);
-        this.inline = new InlineSteps(driver, gate, host);
-        this.lendsReplica = loop == null;
-        gate.wakeWriterBy(host::wake);
+        this.driver = new ReplicaDriver(tickMs, tickIntervalMs, gate, new Host(), meter);
+        // An empty event causes another step.
+        gate.wakeWriterBy(() -> post(() -> {}));
     }
 
     /** Adds an action that runs after each step. Call before the start. */
@@ -153,7 +144,7 @@ public final class ReplicaThread {
 
     /** Before the start, the thread that assembles the server is the owner. */
     private boolean isOwner() {
-        return !started || thread.equals(Thread.currentThread()) || inline.isBorrowedByCaller();
+        return !started || thread.equals(Thread.currentThread());
     }
 
     private static String notOwner() {
@@ -162,7 +153,7 @@ public final class ReplicaThread {
 
     /** Returns the port for the clients of one serving period. */
     public Submission.Port portOf(long period) {
-        return batch -> runOrPost(new ReplicaInput.Requests(batch, period, System.nanoTime()));
+        return batch -> mailbox.post(new ReplicaInput.Requests(batch, period, System.nanoTime()));
     }
 
     /** Sets the test for the serving periods whose requests the replica takes. Call before the start. */
@@ -207,13 +198,7 @@ public final class ReplicaThread {
 
     /** Reports that the log is on disk up to this zxid. */
     public void onLogSynced(long zxid) {
-        runOrPost(new ReplicaInput.LogSynced(zxid));
-    }
-
-    private void runOrPost(ReplicaInput input) {
-        if (abandoned || !inline.tryRun(input)) {
-            mailbox.post(input);
-        }
+        mailbox.post(new ReplicaInput.LogSynced(zxid));
     }
 
     /** Runs the action inside a step, unless the steps have ended. Actions of one thread run in the order of its calls. */
@@ -295,34 +280,23 @@ public final class ReplicaThread {
         }
         mailbox.own();
         while (!abandoned) {
-            runStep(mailbox::poll, System.nanoTime());
+            long nowNanos = System.nanoTime();
+            meter.onStepStart(nowNanos);
+            long tickMs = driver.nextTickMs();
+            driver.step(mailbox::poll, NANOSECONDS.toMillis(nowNanos), clock.nowMs(nowNanos), clock.wallMs());
+            if (driver.nextTickMs() != tickMs) {
+                space = replica().space();
+                afterTick.forEach(Runnable::run);
+            }
+            if (acceptsKeeperWrites != replica().clients().acceptsKeeperWrites()) {
+                acceptsKeeperWrites = replica().clients().acceptsKeeperWrites();
+            }
+            afterStep.forEach(Runnable::run);
             if (abandoned || driver.isStopped()) {
                 return;
             }
-            long sleepNanos = MILLISECONDS.toNanos(driver.nextTickMs()) - System.nanoTime();
-            boolean lends = lendsReplica && mailbox.isEmpty();
-            if (lends) {
-                inline.lend();
-            }
-            mailbox.await(sleepNanos);
-            if (lends) {
-                inline.reclaim();
-            }
+            mailbox.await(MILLISECONDS.toNanos(driver.nextTickMs()) - System.nanoTime());
         }
-    }
-
-    private void runStep(Supplier<ReplicaInput> inputs, long nowNanos) {
-        meter.onStepStart(nowNanos);
-        long tickMs = driver.nextTickMs();
-        driver.step(inputs, NANOSECONDS.toMillis(nowNanos), clock.nowMs(nowNanos), clock.wallMs());
-        if (driver.nextTickMs() != tickMs) {
-            space = replica().space();
-            afterTick.forEach(Runnable::run);
-        }
-        if (acceptsKeeperWrites != replica().clients().acceptsKeeperWrites()) {
-            acceptsKeeperWrites = replica().clients().acceptsKeeperWrites();
-        }
-        afterStep.forEach(Runnable::run);
     }
 
     private void runConnectionsUntilClosed() {
@@ -339,28 +313,7 @@ public final class ReplicaThread {
         }
     }
 
-    private final class Host implements ReplicaDriver.Host, InlineSteps.Host {
-        @Override
-        public void step(Supplier<ReplicaInput> inputs, long nowNanos) {
-            counters.add(Metric.INLINE_STEPS, 1);
-            runStep(inputs, nowNanos);
-        }
-
-        @Override
-        public long nanos() {
-            return System.nanoTime();
-        }
-
-        @Override
-        public boolean hasQueuedInputs() {
-            return !mailbox.isEmpty();
-        }
-
-        @Override
-        public void wake() {
-            post(() -> {});
-        }
-
+    private final class Host implements ReplicaDriver.Host {
         @Override
         public void log(List<Proposal> proposals) {
             log.accept(proposals);

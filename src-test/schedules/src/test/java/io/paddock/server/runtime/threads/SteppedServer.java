@@ -32,13 +32,12 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
 
 /**
  * A standalone server with the production replica, tree lock, stream and shards, but without threads of its own. The caller runs the steps of
  * the replica and the bursts of each event loop, on threads that a model checker schedules. The clock does not advance.
  */
-final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, InlineSteps.Host, StepListener {
+final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, StepListener {
 
     static final Path A = Path.of("/a");
     static final Path B = Path.of("/b");
@@ -63,21 +62,15 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, In
         }
     }
 
-    final TreeReadWriteLock gate = new TreeReadWriteLock();
+    private final TreeReadWriteLock gate = new TreeReadWriteLock();
     private final Queue<ReplicaInput> inputs = new ConcurrentLinkedQueue<>();
     private final Queue<Long> unsynced = new ArrayDeque<>();
     private final ReplicaDriver driver = new ReplicaDriver(TICK_MS, TICK_MS, gate, this, this);
-    /** Runs nothing until a test lends it the replica. */
-    final InlineSteps inline = new InlineSteps(driver, gate, this);
-
     private final List<Loop> loops = new ArrayList<>();
     private final ServingPeriods periods;
     private final int loopCount;
     private final Semaphore wakeUps = new Semaphore(0);
     private boolean deferring;
-
-    /** What an inline step throws, or null. */
-    RuntimeException stepFailure;
 
     /** The znodes {@link #A} and {@link #B} have the value 0, and each loop's client has a session. */
     SteppedServer(int loopCount) {
@@ -107,37 +100,6 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, In
 
     void step() {
         driver.step(inputs::poll, 1, 1, 1);
-    }
-
-    @Override
-    public void step(Supplier<ReplicaInput> from, long nowNanos) {
-        if (stepFailure != null) {
-            throw stepFailure;
-        }
-        driver.step(from, 1, 1, 1);
-    }
-
-    @Override
-    public long nanos() {
-        return 1_000_000;
-    }
-
-    @Override
-    public boolean hasQueuedInputs() {
-        return !inputs.isEmpty();
-    }
-
-    /** As the log thread does. Returns true if the calling thread has run the step. */
-    boolean reportOneAsDurable() {
-        return runOrQueue(new ReplicaInput.LogSynced(unsynced.remove()));
-    }
-
-    private boolean runOrQueue(ReplicaInput input) {
-        boolean ran = inline.tryRun(input);
-        if (!ran) {
-            inputs.add(input);
-        }
-        return ran;
     }
 
     /** The log reports one more transaction as durable, and the replica tries to apply it. */
@@ -207,7 +169,7 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, In
     @Override
     public void serve(ServingPeriod period) {
         for (int i = 0; i < loopCount; i++) {
-            Term term = period.forNextLoop(batch -> runOrQueue(new ReplicaInput.Requests(batch, period.number(), 0)));
+            Term term = period.forNextLoop(batch -> inputs.add(new ReplicaInput.Requests(batch, period.number(), 0)));
             loops.add(new Loop(new ShardSettings()
                     .mode(ServingMode.ENSEMBLE)
                     .shard(
@@ -217,11 +179,6 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, In
                             new StoppedClock(),
                             new SilentMeter())));
         }
-    }
-
-    @Override
-    public void wake() {
-        inputs.add(new ReplicaInput.Event(() -> {}));
     }
 
     @Override
