@@ -8,15 +8,15 @@ import io.paddock.server.watch.WatchTable;
 import java.util.List;
 
 /**
- * Tells the replica thread whether an {@link Applied} batch may concern the clients of one event loop. Without it, each commit would wake every loop of
- * a large machine. It may err only towards waking.
+ * Lets the replica thread check whether an {@link Applied} batch may affect the clients of one event loop. Without the filter, each commit would wake
+ * every loop (decision 0036). The filter can have false positives, but no false negatives.
  *
- * <p>The loop publishes what it has added under the tree lock, or before it looks for the next batch. The replica asks after it has linked a batch.
- * So either the replica sees the addition, or the loop finds that batch by itself.
+ * <p>The loop publishes new sessions and watches while it holds the tree lock, or before it polls for the next batch. The replica checks the filter after
+ * it has appended a batch to the stream. So either the replica sees the new entry, or the loop finds the batch without a wake-up.
  */
 public final class WakeFilter {
 
-    /** A batch keeps its requests in memory. Above this size it wakes every loop, so that it can be dropped soon. */
+    /** A batch keeps its requests in memory. A larger batch wakes every loop, so that the memory is freed soon. */
     private static final int LARGE_BATCH_BYTES = 64 << 10;
 
     /** Checking more changes takes about as long as waking a loop. */
@@ -47,7 +47,7 @@ public final class WakeFilter {
         sessions.remove(hash(sessionId));
     }
 
-    /** Whether a connection waits for a {@link SessionOpened}. */
+    /** Sets whether a connection waits for a {@link SessionOpened}. */
     public void setAwaitsSessions(boolean value) {
         awaitsSessions = value;
     }

@@ -66,15 +66,15 @@ public final class ReplicaThread {
     /** Set after a failure: the outstanding proposals will never be on disk. */
     private volatile boolean abandoned;
 
-    /** Opens after the last step. The thread then only runs the I/O of its connections. */
+    /** Counted down after the last step. The thread then only runs the I/O of its connections. */
     private final CountDownLatch stepsEnded = new CountDownLatch(1);
 
     /**
      * Creates the thread of a server, without starting it.
      *
-     * @param clock by which sessions and znodes expire
-     * @param counters that only this thread updates
-     * @param loop of the connections to other servers; null on a standalone server
+     * @param clock the clock for the expiry of sessions and znodes
+     * @param counters the counters that only this thread updates
+     * @param loop the event loop of the connections to other servers; null on a standalone server
      */
     public ReplicaThread(
             int tickMs,
@@ -113,7 +113,7 @@ public final class ReplicaThread {
     }
 
     /**
-     * Begins the steps. From here on, only this thread may use the replica.
+     * Starts running steps. From now on, only this thread may use the replica.
      *
      * @param newLog writes the proposals, and takes ownership of the list
      * @param newWakeLoops notifies the client event loops that commits were applied
@@ -131,13 +131,13 @@ public final class ReplicaThread {
         }
     }
 
-    /** Owner only. */
+    /** Only the thread that owns the replica may call this. */
     public ReplicaDriver driver() {
         assert isOwner() : notOwner();
         return driver;
     }
 
-    /** Owner only. */
+    /** Only the thread that owns the replica may call this. */
     public Replica replica() {
         return driver().replica();
     }
@@ -156,17 +156,17 @@ public final class ReplicaThread {
         return batch -> mailbox.post(new ReplicaInput.Requests(batch, period, System.nanoTime()));
     }
 
-    /** Sets the test for the serving periods whose requests the replica takes. Call before the start. */
+    /** Sets the predicate that selects the serving periods whose requests the replica accepts. Call before the start. */
     public void acceptRequestsOf(LongPredicate periods) {
         acceptsPeriod = periods;
     }
 
-    /** Only the owner may update them. */
+    /** Returns the counters, which only the thread that owns the replica may update. */
     public Counters counters() {
         return counters;
     }
 
-    /** As of the last tick. Does not wait for the replica. */
+    /** Returns the space usage as of the last tick. Does not wait for the replica. */
     public SpaceUsage space() {
         return space;
     }
@@ -177,9 +177,10 @@ public final class ReplicaThread {
     }
 
     /**
-     * Applies a measurement of this server's disk. A change takes effect at once, because a small disk can fill between two ticks. Owner only.
+     * Applies a measurement of this server's disk. A change takes effect at once, because a small disk can fill between two ticks.
+     * Only the thread that owns the replica may call this.
      *
-     * @param uncommittedBytes the most that should be in flight to this disk
+     * @param uncommittedBytes the limit on uncommitted bytes for this disk
      */
     public void onDiskSpace(DiskLevel level, long uncommittedBytes) {
         Replica replica = replica();
@@ -226,7 +227,7 @@ public final class ReplicaThread {
         return ask(current -> current.tree().capture());
     }
 
-    /** As {@link #capture}, but the result is null unless clients may read the tree. */
+    /** Like {@link #capture}, but the result is null unless clients may read the tree. */
     public CompletableFuture<TreeCapture> captureIfShown() {
         return ask(current -> current.mayBeRead() ? current.tree().capture() : null);
     }
