@@ -54,7 +54,7 @@ class AbandonedRecoveryScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void anEmptyVoterThatHasHeardOfAServedRecoveryFetchesNoOther() throws IOException {
+    void anEmptyVoterThatHasSeenAServedRecoveryFetchesNoOtherRecovery() throws IOException {
         recoverTwice(9_000);
         stage.peer(2).wipe();
         stage.boot(2);
@@ -146,7 +146,7 @@ class AbandonedRecoveryScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aListThatALaterLeaderHasNumberedIsNotFromAnotherRecovery() throws IOException {
+    void aMemberListVersionedByALaterLeaderIsNotMistakenForAnotherRecovery() throws IOException {
         loseDynamicEnsemble();
         recover(1, ALL);
         requireAllRecovered();
@@ -181,7 +181,7 @@ class AbandonedRecoveryScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void bothLeadersHearOfASecondEnsembleUntilItEnds() throws IOException {
+    void twoLeadersDetectEachOthersEnsembleUntilOneEnsembleStops() throws IOException {
         loseEnsemble();
         recover(1, List.of(1L));
         stage.isolate(1);

@@ -74,7 +74,7 @@ class AclScenarioTest {
     }
 
     @Test
-    void anAclCountsBeforeItIsCommitted() {
+    void anAclIsEnforcedOnWritesBeforeItIsCommitted() {
         clients.hangDisks(200, 1, 2, 3);
         ann.send(new SetAcl(PARENT, ONLY_ANN, -1));
         stage.pass(50);
@@ -82,7 +82,7 @@ class AclScenarioTest {
     }
 
     @Test
-    void theAuthSchemeStandsForTheUsersOfTheConnection() {
+    void theAuthSchemeExpandsToTheAuthenticatedUsersOfTheConnection() {
         Create create = create(CHILD, List.of(new Acl(Acl.ALL, new AuthId("auth", ""))));
         assertThat(errorOf(other, create)).isEqualTo(ErrorCode.INVALID_ACL.code());
         assertThat(errorOf(ann, create)).isZero();

@@ -100,7 +100,7 @@ class BareQuorumScenarioTest {
     }
 
     @Test
-    void anElectedLeaderThatItsVotersHaveLeftJoinsItsSuccessor() {
+    void anElectedLeaderThatLosesItsVotersJoinsItsSuccessor() {
         stage.simulation().world().network().lengthen(20);
         stage.boot(1, 2, 3);
         awaitSynchronizationOf2();
@@ -168,7 +168,7 @@ class BareQuorumScenarioTest {
 
     /** Server 1 keeps looking, because it cannot reach the leader. */
     @Test
-    void aSlowSynchronizationContinuesWhileAnotherVoterLooks() {
+    void aSlowSynchronizationContinuesWhileAnotherVoterIsLooking() {
         elect3With2();
         awaitSynchronizationOf2();
         EnsembleRole synchronizing = stage.peer(2).replicaRole();
@@ -182,7 +182,7 @@ class BareQuorumScenarioTest {
 
     /** Server 2 has written its promise, and its ACKEPOCH is lost. It cannot promise that epoch again. */
     @Test
-    void aLeaderDoesNotWaitForAPromiseThatCannotCome() {
+    void aLeaderDoesNotWaitForAVoterWhoseAckEpochWasLost() {
         elect3With2();
         awaitSynchronizationOf2();
         stage.simulation().world().network().breakLinksOf(2);

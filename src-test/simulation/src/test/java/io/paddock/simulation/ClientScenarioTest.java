@@ -312,7 +312,7 @@ class ClientScenarioTest {
     }
 
     @Test
-    void aClientThatDoesNotReadIsBlockedAndDelaysNobody() {
+    void aClientThatDoesNotReadIsBlockedAndDelaysNoOtherClient() {
         start(budgets(1_000, 0, 4));
         ClientSession client = connect(follower, 0);
         ClientSession neighbour = connect(follower, 0);

@@ -49,7 +49,7 @@ class DiskLagScenarioTest {
     }
 
     @Test
-    void whatTheDiskHasCaughtUpWithCountsNoMore() {
+    void shortDiskStallsDoNotAddUpToTheLagLimit() {
         SimPeer follower = beginWith(1);
         Object role = follower.replicaRole();
         while (written < MANY) {
@@ -61,7 +61,7 @@ class DiskLagScenarioTest {
     }
 
     @Test
-    void aFollowerThatTheQuorumNeedsStays() {
+    void aFollowerWithALaggingDiskKeepsFollowingIfTheQuorumNeedsIt() {
         begin();
         SimPeer follower = stage.peer(2);
         Object role = follower.replicaRole();
@@ -85,7 +85,7 @@ class DiskLagScenarioTest {
     }
 
     @Test
-    void thatLeaderResignsIfItsDiskStandsStillForTwoSeconds() {
+    void aLeaderResignsIfItsLaggingDiskStallsForTwoSeconds() {
         beginWith(1);
         hang(leader, HANG_MS);
         writeUntilOneWaits();
@@ -96,7 +96,7 @@ class DiskLagScenarioTest {
 
     @ParameterizedTest(name = "server {0}, which has missed {1}")
     @CsvSource({"1, 2", "4, 2", "1, 50", "4, 50"})
-    void aLearnerThatIsOverrunWhileItCatchesUpKeepsWhatItGotAndComesBack(long sid, int missed) {
+    void aLearnerThatIsOverrunDuringCatchUpKeepsItsTransactionsAndRejoins(long sid, int missed) {
         begin();
         write(missed);
         SimPeer learner = stage.peer(sid);

@@ -168,7 +168,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void restartsKeepADayOfHistoryAlsoOnADiskThatIsLow() {
+    void restartsKeepADayOfHistoryEvenWhenDiskSpaceIsLow() {
         startWithDefaults(1L << 40);
         disk.leaveFree(100L << 30);
         List<String> files = server.storage().files();
@@ -188,7 +188,7 @@ class DiskPolicyScenarioTest {
     // The server's own writes.
 
     @Test
-    void overwritesOutlastAPurgeThatTakesManyHolds() {
+    void overwritesAreNotRefusedDuringAVerySlowPurge() {
         startOneServer(RETAIN);
         disk.slowDownSnapshotThread(250);
         writer = newWriter(8_000, 16);
@@ -211,7 +211,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void aBurstOfWritesCannotOvertakeTheDiskLevel() {
+    void aBurstOfWritesIsRefusedBeforeItFillsTheDisk() {
         startOneServer(0);
         writer = newWriter(8_000, 400);
         long startMs = stage.nowMs();
@@ -245,7 +245,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void aCompactionGoesOnWhenTheEndOfTheLogIsNeverCommitted() {
+    void aCompactionProceedsWhenTheEndOfTheLogIsNeverCommitted() {
         stage = ClientStage.stage(3, 0, Variant.USUAL);
         server = stage.peer(3);
         disk = new SmallDisk(server, DISK_BYTES, RETAIN);
@@ -316,7 +316,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void sessionsAreNotLimitedWhileTheFloorHasSlack() {
+    void sessionsAreNotLimitedWhileTheDiskFloorHasSpareSpace() {
         startOneServer(0);
         reachTheFloor();
         for (int i = 0; i < 250; i++) {
@@ -352,7 +352,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void aClientThatOpensSessionsInALoopLeavesTheFloorToTheOperator() {
+    void aClientThatOpensSessionsInALoopLeavesDiskSpaceForDeletes() {
         startOneServer(0);
         reachTheFloor();
         useUpTheSlack();
@@ -468,7 +468,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void aPurgeLeavesTheOpenLogFile() {
+    void aPurgeKeepsTheOpenLogFile() {
         startOneServer(RETAIN);
         write(OVERWRITE, 20 * KB);
         server.storage().snapshot(server.tree());
@@ -559,7 +559,7 @@ class DiskPolicyScenarioTest {
     }
 
     @Test
-    void theLevelDoesNotFlapAtTheReserve() {
+    void theDiskLevelDoesNotFlapAtTheReserve() {
         startOneServer(0);
         long freeBytes = 400 * KB;
         for (; server.space().measured() == NORMAL; freeBytes -= 8 * KB) {

@@ -66,7 +66,7 @@ class DiskStallScenarioTest {
     }
 
     @Test
-    void olderServersKeepServingWhileSessionsThatTheyDoNotHearExpire() {
+    void olderServersKeepServingWhileTheirInactiveSessionsExpire() {
         start(Variant.OBSERVER_MASTERS, 1, 4);
         readAt(ALL);
         clients.connect(1, TIMEOUT_MS).abandon();

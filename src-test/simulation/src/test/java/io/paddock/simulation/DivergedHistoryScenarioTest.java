@@ -19,13 +19,13 @@ class DivergedHistoryScenarioTest {
     private final Stage stage = new Stage(3, 0, new ZabOptions(200, 2_000, 1_000, 5, ZabOptions.COUNTER_MAX, false));
 
     @Test
-    void aTruncationKeepsWhatItRemoves() throws IOException {
+    void aTruncationKeepsACopyOfTheDivergedTransactions() throws IOException {
         SimPeer former = replaceLeaderThatHasOneMoreWrite();
         requireCopyAfterReturn(former);
     }
 
     @Test
-    void aSnapshotKeepsWhatItRemoves() throws IOException {
+    void aSnapshotSyncKeepsACopyOfTheDivergedTransactions() throws IOException {
         SimPeer former = replaceLeaderThatHasOneMoreWrite();
         former.kill("test");
         requireCopyAfterReturn(former);

@@ -169,7 +169,7 @@ class FencingScenarioTest {
     }
 
     @Test
-    void aServerThatHoldsTurnsAReconnectAway() {
+    void aServerThatHoldsItsClientsRefusesAReconnect() {
         start(3, 0);
         ClientSession client = clients.connect(2);
         client.disconnect();

@@ -83,7 +83,7 @@ class GrayScenarioTest {
     }
 
     @Test
-    void aLookingVoterCountsForASuccessor() {
+    void aLookingVoterCountsTowardASuccessorsQuorum() {
         start(3, 0);
         stage.peer(1).kill("restart");
         stage.peer(3).pause(FOREVER_MS);
@@ -161,7 +161,7 @@ class GrayScenarioTest {
 
     /** ZooKeeper repeats its last vote on each new connection, and never says that it has found a leader since. */
     @Test
-    void aVoteFromAnEarlierElectionDoesNotCountForASuccessor() {
+    void aVoteFromAnEarlierElectionDoesNotCountTowardASuccessorsQuorum() {
         start(3, 0);
         stage.peer(1).kill("ZooKeeper takes its place");
         Stranger follower = stage.stranger(1);
@@ -320,7 +320,7 @@ class GrayScenarioTest {
     }
 
     @Test
-    void aReconnectingClientIsSentOnByAServerThatIsCutOff() {
+    void anIsolatedServerRefusesAReconnectingClient() {
         start(3, 0);
         ClientSession client = clients.connect(2);
         client.disconnect();
@@ -335,7 +335,7 @@ class GrayScenarioTest {
     }
 
     @Test
-    void aReconnectingClientIsSentOnByAFollowerOfALeaderWithoutAQuorum() {
+    void aFollowerOfALeaderWithoutAQuorumRefusesAReconnectingClient() {
         start(5, 0);
         ClientSession client = clients.connect(2);
         client.disconnect();
@@ -523,7 +523,7 @@ class GrayScenarioTest {
     }
 
     @Test
-    void aRestartedVoterRestartsTheCountOnlyOnce() {
+    void aRestartedVoterResetsASessionsTimeoutOnlyOnce() {
         start(3, 0);
         DeadSession dead = deadSession(30_000);
         stage.pass(20_000);
@@ -571,7 +571,7 @@ class GrayScenarioTest {
 
     /** The leader drops the follower at the sync limit. The follower cannot rejoin before its disk has finished. */
     @Test
-    void aFollowerWhoseDiskHangsSendsItsClientsAwayWhenItIsDropped() {
+    void aFollowerWhoseDiskHangsDisconnectsItsClientsWhenTheLeaderDropsIt() {
         start(3, 0);
         ClientSession client = clients.pinging(clients.connect(1));
         clients.hangDisks(20_000, 1);
@@ -623,7 +623,7 @@ class GrayScenarioTest {
 
     /** The second connection still waits for a confirmation when the marker commits. The third asks at a server that has applied that marker. */
     @Test
-    void aMarkerThatIsCommittedIsNotTakenOver() {
+    void aNewConnectionDoesNotTakeOverACommittedMarker() {
         start(3, 0);
         ClientSession first = clients.connect(3);
         first.disconnect();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HeavyVoterScenarioTest {
 
     @Test
-    void aVoterThatIsAQuorumAloneWaitsForTheOthersData() {
+    void anEmptyVoterThatIsAQuorumByItselfWaitsForTheOtherVotersData() {
         Stage stage = afterDiskLoss(10);
         stage.peer(2).pause(2_000);
         stage.peer(3).pause(2_000);
@@ -120,7 +120,7 @@ class HeavyVoterScenarioTest {
 
     /** The followers of an ensemble's first leader report the zxid 0, until they notice that their leader is gone. */
     @Test
-    void anEmptyVoterDoesNotLeadThoseThatStillFollowItsFormerProcess() {
+    void anEmptyVoterDoesNotLeadServersThatStillFollowItsFormerProcess() {
         Stage stage = ensemble(10);
         stage.peer(3).deliver(() -> stage.peer(3).replica().participation().transferLeadership(1));
         stage.await("server 1 leads", stage.peer(1)::leads);
@@ -176,7 +176,7 @@ class HeavyVoterScenarioTest {
 
     /** Server 2 shows that this is no first installation, so neither time nor a restart ends the wait. */
     @Test
-    void noTimeoutGivesUpTheNewestData() {
+    void anEmptyVoterWaitsForTheNewestDataWithoutATimeout() {
         Stage stage = afterDiskLossWithAWriteOnlyOnServer3(2);
         stage.peer(3).kill("test");
         stage.pass(30_000);
@@ -307,7 +307,7 @@ class HeavyVoterScenarioTest {
     /** An operator starts a voter that is lost for good with an empty directory. */
     @ParameterizedTest
     @ValueSource(longs = {2, 10})
-    void aVoterWithoutDataEndsTheWait(long weight) {
+    void restartingALostVoterWithoutDataUnblocksTheElection(long weight) {
         Stage stage = afterDiskLoss(weight);
         stage.peer(3).wipe();
         stage.boot(1, 3);

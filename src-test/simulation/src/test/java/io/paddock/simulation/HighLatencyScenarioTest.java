@@ -55,14 +55,14 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aFarFollowerAnswersAWriteAfterOneRoundTrip() {
+    void aRemoteFollowerRespondsToAWriteAfterOneRoundTrip() {
         begin(new Stage(3));
         assertThat(msUntilDone(stage.session(follower(0)).create("/a"))).isLessThanOrEqualTo(ROUND_TRIP_MS_MAX);
         assertThat(stage.has(leader, "/a")).as("the leader knows of no quorum").isFalse();
     }
 
     @Test
-    void whatAFarFollowerHasAnsweredSurvivesTheLossOfEitherServer() {
+    void aWriteAcknowledgedByARemoteFollowerSurvivesTheLossOfEitherServer() {
         for (boolean leaderIsLost : List.of(true, false)) {
             begin(new Stage(3));
             SimPeer answering = follower(0);
@@ -81,7 +81,7 @@ class HighLatencyScenarioTest {
 
     /** H19: the leader has committed less than was answered. */
     @Test
-    void aFarFollowerThatLosesItsDiskGetsBackWhatItHadAnswered() {
+    void aRemoteFollowerThatLosesItsDiskRecoversTheWritesThatItAcknowledged() {
         begin(new Stage(3, 0, ZabOptions.of(2_000, 10, 5)));
         SimPeer answering = follower(0);
         SimPeer slow = follower(1);
@@ -100,7 +100,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aFarFollowerWaitsForBothDisks() {
+    void aRemoteFollowerWaitsForItsOwnDiskAndTheLeadersDisk() {
         for (boolean leadersHangs : List.of(true, false)) {
             begin(new Stage(3));
             Probe probe = stage.session(follower(0));
@@ -117,7 +117,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void amongFiveAFarFollowerWaitsForTheCommit() {
+    void aRemoteFollowerWaitsForTheCommitInAnEnsembleOfFive() {
         begin(new Stage(5));
         Probe probe = stage.session(follower(0));
         List.of(1, 2, 3).forEach(number -> stage.isolate(follower(number).sid()));
@@ -128,7 +128,7 @@ class HighLatencyScenarioTest {
 
     /** Leader and follower would be a quorum of both the three and the two, but only the leader may put these in force. */
     @Test
-    void aFarFollowerCommitsNothingByItselfWhileTheMembersChange() {
+    void aRemoteFollowerCommitsNothingByItselfDuringAReconfig() {
         begin(Stage.ofChangingMembers(3, 1));
         SimPeer staying = follower(0);
         Probe probe = stage.session(staying);
@@ -141,7 +141,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aChangedQuotaIsInForceWhenItIsAnswered() {
+    void theLeaderAppliesAQuotaChangeBeforeTheClientGetsTheResponse() {
         begin(new Stage(3));
         Probe probe = stage.session(follower(0));
         stage.done(probe.create("/zookeeper/quota/a"));
@@ -150,7 +150,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aSyncAtTheLeaderSeesWhatAFarFollowerHasAnswered() {
+    void aSyncAtTheLeaderSeesTheWritesThatARemoteFollowerAcknowledged() {
         for (boolean asksQuorum : List.of(true, false)) {
             begin(new Stage(3, 0, options(asksQuorum, true)));
             Probe reader = stage.session(leader);
@@ -161,7 +161,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aSyncAtAFarFollowerWaitsThereForWhatAnotherMayHaveCommitted() {
+    void aSyncAtARemoteFollowerWaitsLocallyForWritesThatAnotherFollowerMayHaveCommitted() {
         begin(new Stage(3));
         Probe writer = stage.session(follower(1));
         Probe reader = stage.session(follower(0));
@@ -179,7 +179,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aSyncDoesNotWaitForTheRoundOfAnother() {
+    void aSyncDoesNotWaitForTheQuorumCheckOfAnEarlierSync() {
         begin(new Stage(3, 0, ZabOptions.of(2_000, 10, 5)));
         Probe probe = stage.session(leader);
         stage.pass(3 * WAY_MS);
@@ -189,13 +189,13 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aLeaderThatNeedNotAskAnswersASyncAtOnce() {
+    void aLeaderRespondsToASyncAtOnceIfTheQuorumCheckIsOff() {
         begin(new Stage(3, 0, options(false, true)));
         assertThat(msUntilDone(stage.session(leader).sync())).isZero();
     }
 
     @Test
-    void sessionsThatAreDueTogetherDoNotTakeARoundTripForEachPortion() {
+    void aMassExpiryDoesNotTakeARoundTripForEachBatch() {
         begin(new Stage(3));
         List<Probe> silent =
                 Stream.generate(() -> Probe.at(leader, 2_000)).limit(1_500).toList();
@@ -209,7 +209,7 @@ class HighLatencyScenarioTest {
     }
 
     @Test
-    void aLeaderThatIsCutOffDuringAMassExpiryEndsOnlyOnePortion() {
+    void aLeaderThatIsCutOffDuringAMassExpiryProposesOnlyOneBatch() {
         begin(new Stage(3));
         List<Probe> silent =
                 Stream.generate(() -> Probe.at(leader, 400)).limit(1_000).toList();

@@ -44,7 +44,7 @@ class HoldDeadlineScenarioTest {
 
     /** The follower keeps its role until the leader drops it at the sync limit, long after the expiry. */
     @Test
-    void aFollowerThatTheLeaderCannotHearClosesBeforeTheExpiry() {
+    void aFollowerWhosePacketsToTheLeaderAreLostClosesBeforeTheExpiry() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
         ClientSession client = busyClientAt(1);
         clients.network().cut(1, 3);

@@ -22,7 +22,7 @@ class LateRecoveryScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aLateSurvivorReplacesNoServingEnsembleWhateverItsClockSays() throws IOException {
+    void aLateSurvivorReplacesNoServingEnsembleEvenIfItsClockIsAhead() throws IOException {
         loseEnsemble();
         stage.peer(1).clock().jumpWall(3_600_000);
         serveAfterRecovery();
@@ -98,7 +98,7 @@ class LateRecoveryScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void theFirstRepetitionWithoutACutoffDoesNotIgnoreARunningServer() throws IOException {
+    void theFirstRepeatedRecoveryWithoutACutoffDoesNotIgnoreARunningServer() throws IOException {
         loseEnsemble();
         serveAfterRecovery();
         deleteCutoff();
@@ -123,7 +123,7 @@ class LateRecoveryScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void repeatingARecoveryGivesUpNoLaterWrites() throws IOException {
+    void repeatingARecoveryDiscardsNoLaterWrites() throws IOException {
         loseEnsemble();
         serveAfterRecovery();
         peers.forEach(SimPeer::crash);

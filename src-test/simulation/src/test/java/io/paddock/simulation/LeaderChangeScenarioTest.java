@@ -224,7 +224,7 @@ class LeaderChangeScenarioTest {
 
     /** The observer sends its write in epoch 1. It rejoins in epoch 2, where the write is proposed and not committed. */
     @Test
-    void aZxidRolloverIsNoNewLeadership() {
+    void aZxidRolloverIsNotTreatedAsALeaderChange() {
         start(new Stage(3, 1, new ZabOptions(200, 2_000, 5_000, 500, 20, false)));
         SimPeer leader = stage.peer(3);
         ClientSession writer = clients.connect(4);
@@ -251,7 +251,7 @@ class LeaderChangeScenarioTest {
     // A new leader commits its whole log before a quorum has it.
 
     @Test
-    void aNewLeaderShowsNothingBeforeItIsEstablished() {
+    void aNewLeaderSendsNoResponseBeforeItIsEstablished() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
         ClientSession client = electServer1WithAnUncommittedWrite();
         clients.hangDisks(500, 2);

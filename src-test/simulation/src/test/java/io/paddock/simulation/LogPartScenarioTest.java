@@ -59,7 +59,7 @@ class LogPartScenarioTest {
     }
 
     @Test
-    void aLearnerHoldsOnePartAtATimeWhileClientsWrite() {
+    void aLearnerBuffersOneLogPartAtATimeWhileClientsWrite() {
         leaveBehind();
         learner.boot();
         Tree own = learner.tree();
@@ -76,7 +76,7 @@ class LogPartScenarioTest {
     }
 
     @Test
-    void aLearnerAsksForTheNextPartOnlyWhenItsDiskHasTheLast() {
+    void aLearnerRequestsTheNextLogPartOnlyWhenThePreviousPartIsOnDisk() {
         leaveBehind();
         learner.boot();
         awaitFirstPart();
@@ -92,7 +92,7 @@ class LogPartScenarioTest {
 
     /** The pause after a failed attempt doubles. A learner would lose in it what the parts have gained. */
     @Test
-    void aLearnerThatHasGotFurtherReconnectsWithoutAPause() {
+    void aLearnerThatHasMadeProgressReconnectsWithoutBackoff() {
         leaveBehind();
         learner.boot();
         for (int attempt = 0; attempt < 6; attempt++) {
@@ -144,7 +144,7 @@ class LogPartScenarioTest {
     }
 
     @Test
-    void aLearnerThatIsSlowerThanTheWritersStopsAskingForParts() {
+    void aLearnerThatIsSlowerThanTheWritersStopsRequestingLogParts() {
         leaveBehind();
         learner.boot();
         awaitFirstPart();
@@ -162,7 +162,7 @@ class LogPartScenarioTest {
     }
 
     @Test
-    void aPurgeLeavesTheLogThatALearnerIsCatchingUpFrom() {
+    void aPurgeKeepsTheLogThatALearnerIsCatchingUpFrom() {
         leaveBehind();
         learner.boot();
         Tree own = learner.tree();

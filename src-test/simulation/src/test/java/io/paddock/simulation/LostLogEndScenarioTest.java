@@ -114,7 +114,7 @@ class LostLogEndScenarioTest {
     }
 
     @Test
-    void copiesNeverGiveWayToAnEmptyVoterThatIsAQuorum() throws IOException {
+    void copiesNeverYieldToAnEmptyVoterThatIsAQuorum() throws IOException {
         Stage weighted =
                 Stage.of(Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, 3L))), 0, Variant.USUAL);
         Stage stage = withCopiesOfRunningServers(weighted, 2, 3);
@@ -128,7 +128,7 @@ class LostLogEndScenarioTest {
     }
 
     @Test
-    void anOldMessageDoesNotReplaceAnotherCopy() throws IOException {
+    void aStaleVoteOfAStoppedCopyDoesNotCompleteAnElection() throws IOException {
         Stage stage = withCopiesOfRunningServers(1, 2);
         stage.boot(1, 2, 3);
         stage.pass(150);
@@ -140,7 +140,7 @@ class LostLogEndScenarioTest {
     }
 
     @Test
-    void anOldMessageDoesNotReplaceTheIntactVoter() throws IOException {
+    void aStaleVoteOfAStoppedIntactVoterDoesNotCompleteAnElection() throws IOException {
         Stage stage = withCopiesOfRunningServers(1, 2);
         stage.boot(1, 2, 3);
         stage.pass(150);
@@ -164,7 +164,7 @@ class LostLogEndScenarioTest {
     }
 
     @Test
-    void aSynchronizationWithoutWritesEndsTheWithholding() throws IOException {
+    void aCopyVotesNormallyAfterASynchronizationWithoutWrites() throws IOException {
         Stage stage = withCopiesOfRunningServers(1, 2, 3);
         stage.boot(1, 2, 3);
         stage.leaderOf(1, 2, 3);

@@ -124,7 +124,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void aShedClosesItsShareOneConnectionAfterTheOther() {
+    void aShedClosesTheRequestedPercentageOfConnectionsGradually() {
         List<ClientSession> all =
                 Stream.generate(() -> clients.connect(1)).limit(20).toList();
         List<SimSocket> sockets = all.stream().map(ClientSession::socket).toList();

@@ -108,7 +108,7 @@ class MemberListScenarioTest {
 
     /** Server 5 has the best vote, but only server 1 reaches it. */
     @Test
-    void aQuorumPassesOverACandidateThatCannotWin() {
+    void aQuorumSkipsACandidateThatCannotWin() {
         Stage stage = withData(5);
         network(stage).misresolve(5, 2, true);
         network(stage).misresolve(5, 3, false);
@@ -121,7 +121,7 @@ class MemberListScenarioTest {
     /** The outsider is elected by its own shorter list, but one of its voters cannot connect to it. All servers have backed off before. */
     @Test
     @Tag("long")
-    void aCandidateThatIsElectedInVainDoesNotStarveTheQuorum() {
+    void anElectedCandidateThatCannotLeadDoesNotStarveTheQuorum() {
         for (int seed = 0; seed < 100; seed++) {
             List<Long> sids = new ArrayList<>(List.of(1L, 2L, 3L, 4L, 5L));
             Collections.shuffle(sids, new Random(seed));
@@ -157,7 +157,7 @@ class MemberListScenarioTest {
 
     /** Servers 1, 4 and 5 are a quorum of the old list and follow a leader that the new list does not name. */
     @Test
-    void aNewListDoesNotDecideBesideALeaderThatItDoesNotName() {
+    void serversWithANewListElectNoLeaderWhileAnUnlistedServerLeads() {
         Stage stage = withData(5);
         stage.boot(1, 4, 5);
         SimPeer leader = stage.leaderOf(1, 4, 5);
@@ -189,7 +189,7 @@ class MemberListScenarioTest {
 
     /** Each side has a quorum, and a best candidate that the other list does not name. The order of the first votes matters, so it varies. */
     @Test
-    void twoListsThatReplaceAServerDoNotBothDecide() {
+    void twoListsThatDifferInOneServerDoNotBothElectALeader() {
         for (long seed = 0; seed < 16; seed++) {
             Stage stage =
                     withData(new Stage(new Simulation(seed, 5, 0, ZabOptions.of(200, 10, 5), Trace.Told.THE_END)));

@@ -60,7 +60,7 @@ class MembersScenarioTest {
     }
 
     @Test
-    void anObserverGetsAVoteAndLosesIt() {
+    void reconfigPromotesAndDemotesAnObserver() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         stage.done(change(probe, Members.line(4, false), null));
@@ -95,7 +95,7 @@ class MembersScenarioTest {
 
     /** H37.2: the old leader has committed the change, and dies before it could say so. The next one completes it. */
     @Test
-    void aChangeThatNobodyHasHeardOfIsCompleted() {
+    void theNextLeaderCompletesAReconfigWhoseCommitWasLost() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         Probe.Request change = change(probe, Members.line(4, true), null);
@@ -112,7 +112,7 @@ class MembersScenarioTest {
 
     /** H37.5: from the change on, nothing is committed without a quorum of the new members. */
     @Test
-    void whatComesBehindAChangeNeedsBothQuorums() {
+    void aWriteAfterAProposedReconfigNeedsBothQuorums() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         long stays = follower(leader);
@@ -136,7 +136,7 @@ class MembersScenarioTest {
      * leader knows that the change is in force when it is lost for good.
      */
     @Test
-    void whatWasProposedBeforeAChangeWasInForceNeedsBothQuorumsForEver() {
+    void aWriteProposedDuringAReconfigStillNeedsBothQuorumsAfterTheReconfigCommits() {
         SimPeer leader = ensemble();
         assertThat(leader.sid()).isEqualTo(3);
         Probe probe = stage.session(leader);
@@ -168,7 +168,7 @@ class MembersScenarioTest {
 
     /** Who comes while a change is under way may be needed for it, and serves only behind it. */
     @Test
-    void whoComesLateAgreesToAChange() {
+    void aFollowerThatJoinsDuringAReconfigAcknowledgesIt() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         long late = follower(leader);
@@ -184,7 +184,7 @@ class MembersScenarioTest {
 
     /** H37.9: who is needed for a change that the others have in their logs has not heard of it. */
     @Test
-    void whoIsNeededForAChangeHearsOfIt() {
+    void anObserverLearnsOfAPendingReconfigThatNeedsItsVote() {
         Stage lone = Stage.ofChangingMembers(1, 1);
         lone.boot(1, 2);
         SimPeer leader = lone.leaderOf(1, 2);
@@ -207,7 +207,7 @@ class MembersScenarioTest {
 
     /** H37: a leader that was cut off has a change in its log that nobody else has. It follows the next one all the same. */
     @Test
-    void aChangeThatOnlyALostLeaderHasKeepsNobodyOut() {
+    void aFormerLeaderRejoinsAlthoughOnlyItsLogHasAReconfig() {
         Stage three = Stage.ofChangingMembers(3, 1);
         three.boot(1, 2, 3);
         SimPeer old = three.leaderOf(1, 2, 3);
@@ -226,7 +226,7 @@ class MembersScenarioTest {
 
     /** H37.4: who was to lead cannot be reached. After one attempt the others elect somebody. */
     @Test
-    void anAppointedLeaderThatIsGoneIsNotWaitedFor() {
+    void votersElectAnotherLeaderIfTheAppointedLeaderIsDown() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         stage.done(change(probe, Members.line(4, true) + "," + Members.line(5, true), null));
@@ -244,7 +244,7 @@ class MembersScenarioTest {
 
     /** H38: members are not what a file says that was written before. */
     @Test
-    void aChangeOutlivesTheRestartOfEverybody() {
+    void aReconfigSurvivesARestartOfAllServers() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         stage.done(change(probe, Members.line(4, true), "1"));
@@ -259,7 +259,7 @@ class MembersScenarioTest {
 
     /** A leader with a new address hands over, but here no other voter remains. {@code MemberChangeTest} checks the sockets. */
     @Test
-    void aLeaderThatRemainsAloneOnANewQuorumPortKeepsLeading() {
+    void aLeaderThatBecomesTheOnlyVoterOnANewQuorumPortKeepsLeading() {
         SimPeer leader = ensemble();
         EnsembleRole leading = leader.replicaRole();
         Probe probe = stage.session(leader);
@@ -274,7 +274,7 @@ class MembersScenarioTest {
 
     /** H38: the only voter has written down what is proposed, and not yet the transaction, when its power fails. */
     @Test
-    void whatWasProposedAndLostIsForgotten() {
+    void aProposedReconfigIsDiscardedIfItsTransactionIsLost() {
         Stage lone = Stage.ofChangingMembers(1, 2);
         lone.boot(1, 2, 3);
         SimPeer leader = lone.leaderOf(1, 2, 3);
@@ -291,7 +291,7 @@ class MembersScenarioTest {
     }
 
     @Test
-    void aWithheldLogKeepsTheMembersThatItProposes() throws IOException {
+    void aWithheldLogKeepsItsPendingReconfig() throws IOException {
         Stage copied = Stage.ofChangingMembers(3, 1);
         copied.boot(1, 2, 3);
         SimPeer leader = copied.leaderOf(1, 2, 3);
@@ -334,7 +334,7 @@ class MembersScenarioTest {
 
     /** H37: who is to get a vote has more than each of those who have one, and they need it. */
     @Test
-    void aNewVoterThatKnowsMoreDoesNotHinderTheOthers() {
+    void aNewVoterWithALongerLogDoesNotBlockTheElection() {
         Stage lone = Stage.ofChangingMembers(1, 2);
         lone.boot(1, 2, 3);
         SimPeer leader = lone.leaderOf(1, 2, 3);
@@ -355,7 +355,7 @@ class MembersScenarioTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedAndChangesNothing() {
+    void anInvalidReconfigIsRefusedAndChangesNothing() {
         SimPeer leader = ensemble();
         Probe probe = stage.session(leader);
         stage.peer(5).kill("test");

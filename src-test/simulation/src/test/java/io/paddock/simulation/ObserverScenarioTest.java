@@ -61,7 +61,7 @@ class ObserverScenarioTest {
 
     /** An observer master closes the connection of an observer that acknowledges a transaction. */
     @Test
-    void anObserverAcknowledgesNoTransactionForAChange() {
+    void anObserverAcknowledgesNoTransactionDuringAReconfig() {
         Stage changing = Stage.of(Members.majority(3, 1), 1, Variant.OBSERVER_MASTERS);
         changing.boot(1, 2, 3, 4);
         SimPeer leading = changing.leaderOf(1, 2, 3, 4);
@@ -157,7 +157,7 @@ class ObserverScenarioTest {
     }
 
     @Test
-    void aSessionBehindAnObserverMasterIsHeard() {
+    void anObserverMasterRelaysSessionActivityToTheLeader() {
         SimPeer leader = ensemble();
         SimPeer observer = stage.peer(4);
         Probe probe = Probe.at(observer, 1_000);
@@ -171,7 +171,7 @@ class ObserverScenarioTest {
 
     /** To the leader both observers are one learner, so it cannot tell that the session has moved. */
     @Test
-    void aWriteThatItsSessionHasOvertakenBehindOneMasterIsNotCarriedOut() {
+    void aLateWriteIsDroppedAfterItsSessionMovesBetweenObserversOfOneMaster() {
         SimPeer leader = ensemble();
         Probe left = stage.session(stage.peer(4));
         Probe bystander = stage.session(stage.peer(4));
@@ -186,9 +186,9 @@ class ObserverScenarioTest {
     }
 
     @Test
-    void withoutMarkersAnObserverMasterRefusesAnOvertakenWrite() {
+    void withoutMarkersAnObserverMasterRefusesALateWriteOfAMovedSession() {
         stage.withoutMarkers();
-        aWriteThatItsSessionHasOvertakenBehindOneMasterIsNotCarriedOut();
+        aLateWriteIsDroppedAfterItsSessionMovesBetweenObserversOfOneMaster();
     }
 
     @Test
@@ -210,7 +210,7 @@ class ObserverScenarioTest {
     }
 
     @Test
-    void aMasterThatLosesItsLeaderSendsItsObserversAway() {
+    void aMasterThatLosesItsLeaderDisconnectsItsObservers() {
         SimPeer leader = ensemble();
         long master = masterOf(4);
         EnsembleRole before = stage.peer(4).replicaRole();
@@ -226,7 +226,7 @@ class ObserverScenarioTest {
     }
 
     @Test
-    void anObserverThatNoFollowerTakesGoesToTheLeader() {
+    void anObserverThatReachesNoFollowerConnectsToTheLeader() {
         stage.boot(1, 2, 3);
         long leader = stage.leaderOf(1, 2, 3).sid();
         List.of(1L, 2L, 3L).stream()
@@ -238,7 +238,7 @@ class ObserverScenarioTest {
     }
 
     @Test
-    void observersBehindAMasterGoAlongIntoTheNextEpoch() {
+    void chainedObserversEnterTheNextEpochAtAZxidRollover() {
         stage = Stage.of(
                 Members.majority(3, 3), 0, Variant.OBSERVER_MASTERS, new ZabOptions(200, 2_000, 1_000, 500, 20, false));
         ensemble();
@@ -253,7 +253,7 @@ class ObserverScenarioTest {
     }
 
     @Test
-    void anObserverThatWasRestoredSlowlyStaysWithTheFollowers() {
+    void anObserverStillUsesAnObserverMasterAfterASlowRestore() {
         stage = Stage.of(Members.majority(2, 1), 0, Variant.OBSERVER_MASTERS);
         stage.boot(1, 2);
         SimPeer leader = stage.leaderOf(1, 2);

@@ -23,7 +23,7 @@ class OracleScenarioTest {
     }
 
     @Test
-    void ofTwoThatAreApartOnlyTheOneWithTheOracleGoesOn() {
+    void onlyTheVoterWithTheOracleServesDuringAPartition() {
         stage.boot(1, 2, 3);
         assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(2);
         Probe atSecond = stage.session(stage.peer(2));
@@ -42,7 +42,7 @@ class OracleScenarioTest {
     }
 
     @Test
-    void aLeaderWhoseDiskHangsLeavesToTheVoterWithTheOracle() {
+    void aLeaderWhoseDiskHangsYieldsToTheVoterWithTheOracle() {
         stage.boot(1, 2, 3);
         SimPeer old = stage.leaderOf(1, 2, 3);
         Probe probe = stage.session(old);
@@ -52,7 +52,7 @@ class OracleScenarioTest {
     }
 
     @Test
-    void theOracleHasNoSayWhileTheOtherVoterIsThere() {
+    void theOracleIsIgnoredWhileTheOtherVoterIsConnected() {
         Probe probe = firstLeadsAlone();
         stage.boot(2);
         stage.leaderOf(1, 2);
@@ -79,7 +79,7 @@ class OracleScenarioTest {
 
     /** Were the oracle to change its mind, the other would begin an epoch without knowing of these. */
     @Test
-    void whoLeadsAloneTakesNoEpochThatTheOtherCouldTake() {
+    void aLeaderWithOnlyTheOracleSkipsTheEpochsThatTheOtherVoterCouldUse() {
         for (long epoch = 2; epoch <= 6; epoch += 2) {
             firstLeadsAlone();
             assertThat(stage.peer(1).currentEpochOnDisk()).isEqualTo(epoch);

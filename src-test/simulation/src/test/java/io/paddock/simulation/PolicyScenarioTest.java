@@ -63,7 +63,7 @@ class PolicyScenarioTest {
     }
 
     @Test
-    void anIdleClientGetsItsEventOnceAMistakeIsCorrected() {
+    void anIdleClientGetsItsEventOnceARevokedGrantIsRestored() {
         a.send(new GetData(LENT, true));
         tenants.revoke();
         tenants.operator.send(TenantRequests.set(LENT));
@@ -110,7 +110,7 @@ class PolicyScenarioTest {
     }
 
     @Test
-    void aRevokedGrantHidesWhatTheSessionStillHolds() {
+    void aRevokedGrantHidesASubtreeFromExistingWatchesAndWriteResults() {
         a.send(new AddWatch(LENT, AddWatchMode.PERSISTENT));
         a.send(new AddWatch(Path.ROOT, AddWatchMode.PERSISTENT_RECURSIVE));
         long before = tenants.operator.seenZxid();
@@ -202,7 +202,7 @@ class PolicyScenarioTest {
     }
 
     @Test
-    void aGrantToReadShowsNoHash() {
+    void aReadGrantDoesNotRevealDigestHashes() {
         tenants.reload(false, "grant " + LENT + " world:anyone r", 1);
         tenants.operator.send(new SetAcl(
                 LENT,
@@ -214,7 +214,7 @@ class PolicyScenarioTest {
     }
 
     @Test
-    void connectionsFromOtherNetworksEnd() {
+    void aNetworkRuleClosesConnectionsFromOtherNetworks() {
         tenants.reload(true, "network 10.0.0.0/24", 1, 2);
         stage.pass(500);
         assertThat(b.isConnected()).isFalse();

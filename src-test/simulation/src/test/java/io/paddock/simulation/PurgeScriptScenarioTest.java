@@ -184,7 +184,7 @@ class PurgeScriptScenarioTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
-    void leaderChangesAndCatchUpsKeepTheScriptHarmless(long seed) {
+    void aPurgeScriptLosesNoDataDuringLeaderChangesAndCatchUps(long seed) {
         start(3, 0, SETTLE_MS);
         Luck luck = new Luck(seed);
         for (int round = 0; round < 8; round++) {
@@ -219,7 +219,7 @@ class PurgeScriptScenarioTest {
     }
 
     @Test
-    void aServerEndsItsOpenLogWhenThatVanishes() {
+    void aServerRollsItsLogWhenTheOpenLogFileIsDeleted() {
         startWithTwoNeededLogs(1);
         deleteAndRestart(logs().get(0));
     }

@@ -33,7 +33,7 @@ class ReadOnlyScenarioTest {
     }
 
     @Test
-    void aPartitionedServerTurnsAwayOtherClientsAndGlobalSessions() {
+    void aPartitionedServerRefusesReadWriteClientsAndGlobalSessions() {
         ClientSession global = readerAt(2);
         global.disconnect();
         partition();

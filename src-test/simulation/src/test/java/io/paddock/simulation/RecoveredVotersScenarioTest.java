@@ -38,7 +38,7 @@ class RecoveredVotersScenarioTest extends RecoveryFixture {
 
     @Test
     @Tag("long")
-    void theRecoveredListCannotReturnAtAnyMomentOfTheWayBack() throws IOException {
+    void revertingToTheRecoveredListIsSafeAtEveryStepOfTheChangeToTheUsualList() throws IOException {
         for (int step = 0; step < 40; step++) {
             Ensemble recovered = recoverWithOneVoter();
             stage.peer(3).crash(); // The way back ends when all three have served.
@@ -107,7 +107,7 @@ class RecoveredVotersScenarioTest extends RecoveryFixture {
 
     /** Any two of the usual voters elect a leader, but only all three can end the list of six. Server 3 has the newest data. */
     @Test
-    void votersThatTheRecordedListNeedsDoNotPauseInTurns() throws IOException {
+    void theVotersThatTheRecordedListNeedsDoNotBackOffAlternately() throws IOException {
         for (int lateMs = 10_000; lateMs < 20_000; lateMs += 1_000) {
             start(3, 3, 1);
             peers.forEach(SimPeer::crash);
@@ -131,7 +131,7 @@ class RecoveredVotersScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void anotherRecoveryHelpsIfTheRecordedVotersAreGone() throws IOException {
+    void aSecondRecoveryRestoresServiceIfTheRecordedVotersAreLost() throws IOException {
         recoverWithOneVoter();
         stage.peer(1).crash();
         restartWith(USUAL, 2, 3);

@@ -38,7 +38,7 @@ class RecoveryCommandScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aSecondRecoveryPassesOneThatItCannotSee() throws IOException {
+    void aSecondRecoverySupersedesAnUnreachableFirstRecovery() throws IOException {
         start(3, 0, 1);
         peers.forEach(SimPeer::crash);
         stage.pass(60_000);

@@ -55,7 +55,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aFollowerThatStillHasTheRecoveredListDelaysTheEnd() throws IOException {
+    void aFollowerThatStillHasTheRecoveredListDelaysTheEndOfTheRecovery() throws IOException {
         Ensemble usual = Members.majority(4, 0);
         start(4, 0, 1);
         peers.forEach(SimPeer::crash);
@@ -112,7 +112,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void theCommandOnOneServerEndsTheRecoveryOnAll() throws IOException {
+    void theEndCommandOnOneServerEndsTheRecoveryOnAllServers() throws IOException {
         recoverWithOneVoter();
         for (int step = 0; !disaster.end(stage.peer(3), false, step); step++) {
             assertThat(stage.peer(3).storage().recordedVoters()).isNotEqualTo(RecordedVoters.NONE);
@@ -122,7 +122,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void theCommandRefusesAnUnusedRecoveryAndAnUnfinishedChangeOfTheList() throws IOException {
+    void theEndCommandRefusesAnUnusedRecoveryAndAnUnfinishedMemberListChange() throws IOException {
         loseEnsemble();
         recover(1, List.of(1L));
         assertThatThrownBy(() -> end(1)).hasMessageContaining("has had no leader since");
@@ -134,7 +134,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void serversWithAnotherListStayGuardedAfterTheEnd() throws IOException {
+    void serversWithAnotherListStayGuardedAfterTheRecoveryEnds() throws IOException {
         Ensemble recovered = recoverWithOneVoter();
         restartWith(USUAL, 2, 3);
         assertThat(end(1)).isTrue();
@@ -147,7 +147,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void anOldServerThatReturnsAfterTheEndTakesTheRecoveredData() throws IOException {
+    void anOldServerThatRejoinsAfterTheRecoveryEndsFetchesTheRecoveredData() throws IOException {
         loseEnsemble();
         recover(1, ALL);
         stage.boot(1, 2);
@@ -166,7 +166,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
 
     /** Release 1.2.0 leaves such a record, and so does a copy from before the end. */
     @Test
-    void aRecordThatReturnsDoesNotReviveTheGuardEvenOnTheLeader() throws IOException {
+    void aStaleVotersFileDoesNotReviveTheGuardEvenOnTheLeader() throws IOException {
         int recovery = recoverAndEnd();
         peers.forEach(SimPeer::crash);
         deleteEnd(3, recovery);
@@ -183,7 +183,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aNewServerGetsNoRecordAfterTheEnd() throws IOException {
+    void aNewServerGetsNoVotersFileAfterTheRecoveryEnds() throws IOException {
         recoverAndEnd();
         stage.peer(2).wipe();
         stage.boot(2);
@@ -220,7 +220,7 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aRestoreOfAllServersBringsNoGuard() throws IOException {
+    void aRestoreOfAllServersLeavesNoVoterGuard() throws IOException {
         recoverWithOneVoter();
         backup = stage.peer(1).process().snapshotOfTree();
         peers.forEach(SimPeer::crash);

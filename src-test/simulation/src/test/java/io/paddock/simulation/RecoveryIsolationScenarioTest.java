@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryIsolationScenarioTest extends RecoveryFixture {
 
     @Test
-    void anOfferFromAnotherEnsembleEndsNoRole() throws IOException {
+    void servingServersIgnoreARecoveryOfferFromAnotherEnsemble() throws IOException {
         start(3, 0, 1);
         String offer = "#recovered 5000 offered\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nversion=0";
         stage.peer(2).hear(1, Notification.of(PeerState.LOOKING, new Vote(1, Zxid.of(5_000, 0), 5_001), 1, offer));
@@ -49,7 +49,7 @@ class RecoveryIsolationScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void anOldServerThatMissesTheNewsIsNotToldTheEpoch() throws IOException {
+    void aRecoveredLeaderRefusesAnOldServerBeforeSendingItsEpoch() throws IOException {
         loseEnsemble();
         recover(1, ALL);
         stage.boot(1, 2);

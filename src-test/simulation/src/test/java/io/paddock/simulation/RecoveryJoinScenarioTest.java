@@ -66,7 +66,7 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void aServerThatCrashedBetweenALeadersSnapshotAndItsEpochIsNoUnusedCopy() throws IOException {
+    void aServerThatCrashedBetweenALeadersSnapshotAndItsEpochIsNotTreatedAsAnUnusedCopy() throws IOException {
         loseEnsemble();
         disaster.recoverInVain(stage.peer(3), ALL, 9_000);
         recover(1, ALL);
@@ -144,7 +144,7 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void oldDataNeitherVotesUnderAnAdoptedListNorPassesItOn() throws IOException {
+    void aServerWithOldDataNeitherVotesUnderAnAdoptedListNorSpreadsIt() throws IOException {
         adoptListOnly();
         Ensemble old = stage.peer(3).ensemble();
         requireNoLeaderAmong(2, 3);

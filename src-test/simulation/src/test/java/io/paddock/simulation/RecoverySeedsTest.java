@@ -57,7 +57,7 @@ class RecoverySeedsTest {
 
     /** Two of three voters elect the second best, which the recorded list does not accept. */
     @Test
-    void aLeaderThatLacksARecordedVoterDoesNotUseUpThatVotersTurns() throws IOException {
+    void aLeaderThatLacksARecordedVoterDoesNotStarveThatVoter() throws IOException {
         run(971_983, true);
     }
 

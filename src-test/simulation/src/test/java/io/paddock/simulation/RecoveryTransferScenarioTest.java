@@ -60,7 +60,7 @@ class RecoveryTransferScenarioTest extends RecoveryFixture {
     }
 
     @Test
-    void copiesElectNoLeaderWhileTheSurvivorMayStillOffer() throws IOException {
+    void copiesElectNoLeaderWhileTheSurvivorMayStillOfferItsData() throws IOException {
         loseEnsemble();
         recover(1, ALL);
         fetchOnly(2);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RestoreScenarioTest extends RecoveryFixture {
 
     @Test
-    void anObserverWithAHigherEpochThanTheRestoreItMissedNamesACureThatWorks() throws IOException {
+    void anObserverWithAHigherEpochThanTheRestoreItMissedReportsAFixThatWorks() throws IOException {
         start(3, 1, 1);
         peers.forEach(SimPeer::crash);
         SimPeer missed = stage.peer(4);

@@ -24,7 +24,7 @@ class ServingPeriodScenarioTest {
 
     /** The event loop has a wake-up queued before the end of the period, and runs it when the tree shows an uncommitted write. */
     @Test
-    void aLateEventLoopShowsNothingAfterItsPeriodHasEnded() {
+    void aLateEventLoopSendsNothingAfterItsServingPeriodHasEnded() {
         ClientStage clients = new ClientStage(stage.withoutMarkers());
         ClientSession writer = clients.connect(3);
         clients.connect(1).send(new AddWatch(A, AddWatchMode.PERSISTENT));
@@ -120,7 +120,7 @@ class ServingPeriodScenarioTest {
     }
 
     @Test
-    void aLeaderThatServesNoClientsClosesThoseThatItHeld() {
+    void aLeaderThatServesNoClientsClosesItsHeldConnections() {
         stage.peer(1).serveWith(new ServingOptions(false, false, TICK_MS));
         ClientStage clients = new ClientStage(stage);
         ClientSession client = clients.connect(1);

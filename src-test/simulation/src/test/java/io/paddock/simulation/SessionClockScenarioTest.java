@@ -114,7 +114,7 @@ class SessionClockScenarioTest {
     }
 
     @Test
-    void aRestartedVoterRestartsTheCount() {
+    void aRestartedVoterResetsTheSessionTimeout() {
         openAndAge(1, 2, 3);
         confirmActivityWithoutServer2();
         stage.peer(1).kill("test");
@@ -124,7 +124,7 @@ class SessionClockScenarioTest {
     }
 
     @Test
-    void aVoterThatKeepsNoAgesRestartsTheCount() {
+    void aVoterThatKeepsNoSessionAgesResetsTheSessionTimeout() {
         stage.peer(1).closesConnections(1);
         openAndAge(1, 2, 3);
         confirmActivityWithoutServer2();
@@ -133,7 +133,7 @@ class SessionClockScenarioTest {
     }
 
     @Test
-    void aLeaderWithoutReportsLeavesTheAgesOfItsFollowersAlone() {
+    void aLeaderWithoutReportsDoesNotOverwriteItsFollowersSessionAges() {
         openAndAge(1, 2, 3);
         confirmActivityWithoutServer2();
         killLeader();
@@ -158,7 +158,7 @@ class SessionClockScenarioTest {
 
     /** Server 2 becomes a quorum by itself before server 1 has reported. */
     @Test
-    void aLeaderInheritsNoAgesFromBeforeItsMembers() {
+    void aLeaderInheritsNoSessionAgesFromBeforeAReconfig() {
         stage = Stage.of(Members.majority(3, 0), 1, Variant.USUAL, OPTIONS);
         openAndAge(1, 2, 3);
         Probe operator = stage.session(stage.peer(2));
@@ -171,7 +171,7 @@ class SessionClockScenarioTest {
 
     /** Server 1 cannot know whether the oracle has approved server 2 in between. */
     @Test
-    void aLeaderThatOnlyTheOracleApprovesRestartsTheCount() {
+    void aLeaderThatOnlyTheOracleApprovesResetsTheSessionTimeout() {
         stage = Stage.of(Members.majority(2, 0), 0, new Variant(ObserverOptions.DEFAULTS, 1), OPTIONS);
         openAndAge(1, 2);
         stage.peer(2).kill("test");

@@ -26,7 +26,7 @@ class SessionTrustScenarioTest {
     private ClientStage clients;
 
     @Test
-    void aHeldClientIsAnsweredForOnlyAThirdOfItsTimeout() {
+    void aHeldClientGetsResponsesForOnlyAThirdOfItsTimeout() {
         start(3);
         ClientSession client = busyClientAt(1);
         clients.cutOff(1);
@@ -44,7 +44,7 @@ class SessionTrustScenarioTest {
     }
 
     @Test
-    void aFollowerThatTheLeaderCannotHearStopsResponding() {
+    void aFollowerWhosePacketsToTheLeaderAreLostStopsResponding() {
         start(3);
         ClientSession client = busyClientAt(1);
         clients.network().cut(1, 3);
@@ -53,7 +53,7 @@ class SessionTrustScenarioTest {
 
     /** A watch event resets a client's read timeout like a response. */
     @Test
-    void aFollowerThatTheLeaderCannotHearStopsSendingEvents() {
+    void aFollowerWhosePacketsToTheLeaderAreLostStopsSendingEvents() {
         start(3);
         ClientSession client = busyClientAt(1);
         client.send(new AddWatch(A, AddWatchMode.PERSISTENT));
@@ -113,7 +113,7 @@ class SessionTrustScenarioTest {
 
     /** The loads of the failover benchmark. The pause begins at different points between two pings of the idle clients. */
     @Test
-    void noClientGivesUpWhileTheLeaderPauses() {
+    void noClientTimesOutWhileTheLeaderPauses() {
         startWithDefaultTickTime();
         List<ClientSession> all = new ArrayList<>();
         for (long sid = 1; sid <= 3; sid++) {

@@ -89,7 +89,7 @@ class ShortenedCandidateScenarioTest {
     }
 
     @Test
-    void aCopyIsNoCandidateAgainstAQuorumThatHasALeader() throws IOException {
+    void aCopyIsNotACandidateAgainstAQuorumThatHasALeader() throws IOException {
         Stage stage = new Stage(3);
         stage.boot(1, 2, 3);
         stage.done(stage.session(stage.leaderOf(1, 2, 3)).create("/a"));
@@ -113,7 +113,7 @@ class ShortenedCandidateScenarioTest {
     }
 
     @Test
-    void aBeatenCopyIsRestoredAndPromisesNothing() throws IOException {
+    void aCopyThatLosesTheElectionIsRestoredAndPromisesNothing() throws IOException {
         Stage stage = withNewestCopies(5, 4);
         stage.boot(4, 5, 1, 2);
         stage.pass(1_000);
@@ -175,7 +175,7 @@ class ShortenedCandidateScenarioTest {
     }
 
     @Test
-    void aLaterEpochAloneMakesNoCandidate() {
+    void aLaterEpochDoesNotSufficeToMakeAShortenedLogACandidate() {
         Stage stage = withLaterEpochAndLostWrite();
         stage.boot(1, 2, 3);
         stage.await("a decision", () -> stage.peer(2).serves() || !stage.peer(3).withholds());
@@ -224,7 +224,7 @@ class ShortenedCandidateScenarioTest {
     }
 
     @Test
-    void votersThatTakeTurnsDoNotWaitForAWithheldLogInEveryRound() {
+    void votersThatRotateCandidatesDoNotWaitForAWithheldLogInEveryRound() {
         Stage stage = withLaggingVoter();
         stage.peer(2).storage().loseEndOfLog(20);
         stage.simulation().world().network().block(1, 3);

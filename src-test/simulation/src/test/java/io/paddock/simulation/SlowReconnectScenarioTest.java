@@ -135,7 +135,7 @@ class SlowReconnectScenarioTest {
 
     /** The marker is on no disk. The next leader commits the old connection's shorter multi, which has the same xid. */
     @Test
-    void afterALostMarkerAnOldWriteIsNotTakenForTheNewOne() {
+    void afterALostMarkerAnOldWriteIsNotMistakenForTheNewOne() {
         start(3, 1, Variant.USUAL);
         ClientSession client = clients.connect(1);
         clients.settle();
@@ -165,7 +165,7 @@ class SlowReconnectScenarioTest {
 
     /** ZooKeeper and earlier releases serve reads as soon as they have the answer. */
     @Test
-    void aLearnerThatDoesNotAskGetsNoEarlyAnswer() {
+    void aLearnerGetsNoEarlyRevalidationUnlessItRequestsOne() {
         start(3, 0, Variant.USUAL);
         stage.peer(2).kill("ZooKeeper takes its place");
         ClientSession client = clients.connect(1);

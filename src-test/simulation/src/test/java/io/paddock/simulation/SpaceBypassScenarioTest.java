@@ -53,7 +53,7 @@ class SpaceBypassScenarioTest {
     }
 
     @Test
-    void aClaimFromTheReserveDoesNotBecomeAPersistentZnode() {
+    void aMultiCannotExchangeAnEphemeralInTheReserveForAPersistentZnode() {
         for (int i = 0; i < 50; i++) {
             Delete release = new Delete(Path.of("/claim"), -1);
             client.send(

@@ -273,7 +273,7 @@ class SpaceScenarioTest {
     }
 
     @Test
-    void theLeaderStaysIfNoOtherWouldAcceptMore() {
+    void theLeaderKeepsLeadingIfNoSuccessorWouldAcceptMoreWrites() {
         start();
         setDisks(NO_GROWTH, NO_GROWTH, NO_GROWTH);
         setDisks(NORMAL, NO_GROWTH, NO_GROWTH);
@@ -326,7 +326,7 @@ class SpaceScenarioTest {
     }
 
     @Test
-    void sessionsThatOpenAtOnceKeepTheirShareAndARefusedClientMayRetry() {
+    void sessionsThatOpenAtOnceStayWithinTheLimitAndARefusedClientMayRetry() {
         start(SMALL, SMALL, SMALL);
         List<ClientSession> sessions = new ArrayList<>();
         for (int i = 0; i < 1_050; i++) {

@@ -94,7 +94,7 @@ class TrackedWriteScenarioTest {
 
     /** Server 1 has not seen the marker, and forwards the old write before the client asks about it. */
     @Test
-    void theRefusalOfAFencedWriteIsNoResult() {
+    void theRefusalOfAFencedWriteIsNotReportedAsItsResult() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
         ClientSession client = trackingClientAt(1);
         clients.network().cut(3, 1);
@@ -121,7 +121,7 @@ class TrackedWriteScenarioTest {
 
     /** A standalone server writes no markers. It drops the late write of the old connection by itself. */
     @Test
-    void aStandaloneServerReportsToo() {
+    void aStandaloneServerAlsoReportsWriteResults() {
         Stage alone = ClientStage.stage(1, 0, Variant.USUAL);
         alone.peer(1).runStandalone();
         start(alone);
@@ -148,7 +148,7 @@ class TrackedWriteScenarioTest {
     }
 
     @Test
-    void aServerKnowsNothingBeforeItsSnapshot() {
+    void resultsFromBeforeAServersSnapshotAreUnknown() {
         start(withShortHistoryInMemory());
         ClientSession client = trackingClientAt(1);
         clients.cutOff(2);
@@ -159,7 +159,7 @@ class TrackedWriteScenarioTest {
 
     /** The client is idle, so it has seen no zxid since before the snapshot. */
     @Test
-    void aStoppingServerSaysThatItHasDiscardedTheRest() {
+    void aStoppingServerReportsThatItDiscardedTheRemainingWrites() {
         start(withShortHistoryInMemory());
         ClientSession client = trackingClientAt(1);
         clients.cutOff(2);
@@ -173,7 +173,7 @@ class TrackedWriteScenarioTest {
 
     /** The write cannot commit before the server gives up waiting for it. */
     @Test
-    void aStoppingServerSaysNothingWhileAWriteIsInFlight() {
+    void aStoppingServerReportsNoDiscardWhileAWriteIsInFlight() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
         ClientSession client = trackingClientAt(1);
         clients.hangDisks(1_500, 1, 2, 3);
@@ -185,7 +185,7 @@ class TrackedWriteScenarioTest {
     }
 
     @Test
-    void aSessionAboveItsShareLosesItsOldestResults() {
+    void aSessionAboveItsMemoryLimitLosesItsOldestResults() {
         start(withSmallRecords());
         ClientSession client = trackingClientAt(1);
         loseResponses(client, set(A), set(A), set(A), set(A));
@@ -205,7 +205,7 @@ class TrackedWriteScenarioTest {
     }
 
     @Test
-    void busySessionsKeepOnlyTheResultsThatTheyMayAskFor() {
+    void busySessionsKeepOnlyTheResultsThatTheyMayStillRequest() {
         start(withSmallRecords());
         ClientSession client = trackingClientAt(1);
         loseResponses(client, set(A));
@@ -236,7 +236,7 @@ class TrackedWriteScenarioTest {
 
     /** The leader answers the sync after the commit of the write, so the sync has the write's zxid. */
     @Test
-    void theZxidOfASyncSaysNothingAboutLaterWrites() {
+    void theZxidOfASyncDoesNotRuleOutThatALaterWriteWasExecuted() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
         ClientSession client = trackingClientAt(3);
         clients.hangDisks(100, 1, 2, 3);
@@ -338,7 +338,7 @@ class TrackedWriteScenarioTest {
     }
 
     @Test
-    void aClientThatHasNotAskedGetsNoOfferNoReportAndNoLastFrame() {
+    void aClientWithoutTrackingGetsNoOfferNoReportAndNoLastFrame() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
         ClientSession client = clients.connect(1);
         List<Response> responses = new ArrayList<>();
@@ -367,7 +367,7 @@ class TrackedWriteScenarioTest {
     }
 
     @Test
-    void aResultAboveTheShareIsNotKept() {
+    void aResultAboveTheSessionsMemoryLimitIsNotKept() {
         start(withSmallRecords());
         ClientSession client = trackingClientAt(1);
         loseResponses(client, new Multi(Collections.nCopies(10, set(A))));
@@ -376,7 +376,7 @@ class TrackedWriteScenarioTest {
 
     /** Both clients have seen a zxid after the snapshot: one in the response to a ping, the other in its offer. */
     @Test
-    void aClientNamesTheNewestZxidOfItsConnection() {
+    void aClientQueriesResultsWithTheNewestZxidOfItsConnection() {
         start(withShortHistoryInMemory());
         ClientSession pinging = trackingClientAt(1);
         clients.cutOff(2);

@@ -85,7 +85,7 @@ class TransferScenarioTest {
     }
 
     @Test
-    void withoutANameTheLeaderSkipsAFollowerThatHangs() {
+    void aTransferWithoutATargetSkipsAFollowerThatHangs() {
         SimPeer leader = thirdLeads();
         for (int round = 0; round < 6; round++) {
             long hangs = 1 + (leader.sid() + round / 3) % 3;

@@ -73,7 +73,7 @@ class WaitingScenarioTest {
 
     /** A SYNC does not say which sync it answers. */
     @Test
-    void theAnswerForAnotherSessionOfALearnerIsNotTakenForThatOfAWriter() {
+    void aLearnerDoesNotMistakeAnotherSessionsSyncResponseForAWriters() {
         Probe writer = stage.session(follower);
         Probe other = stage.session(follower);
         hangAllDisks();
@@ -88,7 +88,7 @@ class WaitingScenarioTest {
     }
 
     @Test
-    void atTheLeaderASyncPassesThatOfAWriter() {
+    void aSyncAtTheLeaderOvertakesTheSyncOfAWritingSession() {
         Probe writer = stage.session(leader);
         Probe other = stage.session(leader);
         hangAllDisks();
@@ -101,7 +101,7 @@ class WaitingScenarioTest {
     }
 
     @Test
-    void aSyncShowsTheEndOfASessionThatWasRefused() {
+    void aSyncSeesTheCloseOfASessionWhoseReconnectWasRefused() {
         for (SimPeer peer : List.of(leader, follower)) {
             Probe ending = stage.session(peer);
             Probe reader = stage.session(peer);
@@ -136,7 +136,7 @@ class WaitingScenarioTest {
     }
 
     @Test
-    void whatGathersBehindTheReadersOfAMemberIsBounded() {
+    void theBacklogOfCommitsThatWaitForReadersIsBounded() {
         Probe there = stage.session(follower);
         stage.done(there.create("/a"));
         leader.longReaders().stay(STALL_MS);

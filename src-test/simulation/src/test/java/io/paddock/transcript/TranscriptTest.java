@@ -27,7 +27,7 @@ class TranscriptTest {
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dscenario.rewrite=true\n";
 
     @TestFactory
-    Stream<DynamicTest> theServerDoesWhatTheTranscriptSays() throws IOException {
+    Stream<DynamicTest> theServerMatchesEachTranscript() throws IOException {
         return Transcript.all(DIRECTORY).stream()
                 .map(transcript -> DynamicTest.dynamicTest(
                         transcript.name(), () -> compare(transcript.file(), transcript.lines(), transcript.play())));
@@ -35,7 +35,7 @@ class TranscriptTest {
 
     /** The index ends with a line for each transcript, in their order. */
     @Test
-    void theIndexHasWhatEachTranscriptShows() throws IOException {
+    void theIndexListsEachTranscriptWithItsSummary() throws IOException {
         Path index = DIRECTORY.resolve("README.md");
         List<String> now = Files.readAllLines(index);
         List<String> right = new ArrayList<>(now);
