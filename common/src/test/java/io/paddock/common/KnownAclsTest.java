@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class KnownAclsTest {
 
     @Test
-    void aListThatComesAgainIsNotDecodedAgainUnlessItIsVeryLong() {
+    void aRepeatedAclIsDecodedOnceUnlessItIsVeryLong() {
         byte[] usual = encoded(1, 5);
         assertThat(Acl.readList(new WireInput(usual))).isSameAs(Acl.readList(new WireInput(usual)));
         byte[] veryLong = encoded(1, 1_000);
@@ -25,7 +25,7 @@ class KnownAclsTest {
     }
 
     @Test
-    void whatWasReadBeforeChangesNoResultAndNoError() {
+    void theCacheChangesNoResultAndNoError() {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             byte[] whole = encoded(random.nextInt(200), random.nextInt(4));

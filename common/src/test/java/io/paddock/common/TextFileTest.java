@@ -24,7 +24,7 @@ class TextFileTest {
 
     /** Whoever writes into a pipe may wait for a prompt first. */
     @Test
-    void aStreamIsNotAskedForAnythingBeforeItsTextIs() throws IOException {
+    void creatingAReaderDoesNotReadTheStream() throws IOException {
         PipedOutputStream out = new PipedOutputStream();
         BufferedReader lines = new BufferedReader(TextFile.reader(new PipedInputStream(out), StandardCharsets.UTF_8));
         assertThat(lines.ready()).isFalse();
@@ -38,7 +38,7 @@ class TextFileTest {
     @ParameterizedTest(name = "{0}, byte order mark: {1}")
     @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, false", "UTF-16LE, true", "UTF-16BE, false", "UTF-16BE, true"
     })
-    void everyFormOfAFileIsTheSameText(Charset charset, boolean marked) throws IOException {
+    void everyEncodingOfAFileGivesTheSameText(Charset charset, boolean marked) throws IOException {
         for (String text : new String[] {"tickTime=7\n# \u00e4\u20ac\n", "\n1", "7", ""}) {
             boolean shown = marked || charset.equals(StandardCharsets.UTF_8) || text.length() > 2;
             Path file = Files.write(directory.resolve("file"), ((marked ? "\ufeff" : "") + text).getBytes(charset));
@@ -60,7 +60,7 @@ class TextFileTest {
     }
 
     @Test
-    void aMarkChangesNothingElse() throws IOException {
+    void aByteOrderMarkDoesNotChangeHowTheRestIsDecoded() throws IOException {
         Path file =
                 Files.write(directory.resolve("file"), new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf, (byte) 0xe4});
         assertThat(TextFile.read(file, StandardCharsets.ISO_8859_1)).isEqualTo("\u00e4");
@@ -71,7 +71,7 @@ class TextFileTest {
     /** The other end may wait for an answer before it writes more. */
     @ParameterizedTest
     @ValueSource(strings = {"\n", "l\n", "ls\n"})
-    void aPipeIsNotAskedForMoreThanALine(String line) throws IOException {
+    void encodingDetectionOnAPipeNeedsNoMoreThanOneLine(String line) throws IOException {
         try (PipedOutputStream out = new PipedOutputStream();
                 BufferedInputStream in = new BufferedInputStream(new PipedInputStream(out))) {
             out.write(line.getBytes(StandardCharsets.UTF_8));

@@ -76,7 +76,7 @@ class JaasSectionTest {
                 "user_bob=\"x\" a-secret;",
                 "user_bob=\"a\"-secret\""
             })
-    void aMistakeIsNamedByItsLineAndNotByThePasswordThatStandsThere(String options) throws IOException {
+    void aSyntaxErrorNamesItsLineAndDoesNotQuoteThePassword(String options) throws IOException {
         use("Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  " + options + ";\n};\n");
         assertThatThrownBy(() -> JaasSection.find("Server"))
                 .isInstanceOf(LoginException.class)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SaslFailureTest {
 
     @Test
-    void theReasonOfKerberosIsFoundAmongTheCausesWithWhatToDo() {
+    void theKerberosReasonIsFoundAmongTheCausesAndGetsAdvice() {
         GSSException kerberos = new GSSException(GSSException.FAILURE, -1, "Clock skew too great (37)");
         kerberos.initCause(new IOException("Identifier doesn't match expected value (906)"));
         assertThat(SaslFailure.reason(new SaslException("GSS initiate failed", kerberos)))
@@ -26,13 +26,13 @@ class SaslFailureTest {
     }
 
     @Test
-    void aNameFromOutsideFitsALineOfTheLog() {
+    void anUntrustedNameIsSanitizedAndTruncatedForTheLog() {
         assertThat(SaslFailure.shown("bob\n2026-12-21 ERROR it")).isEqualTo("'bob?2026-12-21 ERROR it'");
         assertThat(SaslFailure.shown("x".repeat(100_000))).hasSize(85).endsWith("...'");
     }
 
     @Test
-    void whatKerberosMakesOfAnotherMechanismIsCalledThat() {
+    void aNonKerberosTokenIsReportedAsAMechanismMismatch() {
         assertThat(SaslFailure.reason(new SaslException("GSSHeader did not find the right tag")))
                 .endsWith("the same mechanism");
         assertThat(SaslFailure.reason(new SaslException("Kerberos GSS-API Mechanism Token:Defective Token ID!")))

@@ -24,7 +24,7 @@ class TlsFailureTest {
             Received fatal alert: internal_error                                 | perhaps because               | other side's trust store
             Received fatal alert: decode_error                                   | (alert decode_error)          | Its log
             """)
-    void eachJavaIsUnderstoodAndThereIsSomethingToDo(String message, String reason, String advice) {
+    void theMessagesOfEachJavaVersionGetAReasonAndAdvice(String message, String reason, String advice) {
         assertThat(TlsFailure.explanation(new SSLException(message), "peer"))
                 .startsWith("the peer ")
                 .contains(reason, advice);
