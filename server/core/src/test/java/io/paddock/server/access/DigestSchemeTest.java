@@ -32,7 +32,7 @@ class DigestSchemeTest {
     }
 
     @Test
-    void whatAServerOfOneCharsetWritesOpensForItsOwnerInAnyOther() {
+    void anAclWrittenUnderOneCharsetAdmitsItsOwnerUnderAnyOther() {
         for (Charset writer : CHARSETS) {
             List<Acl> written = rules.resolve(List.of(new Acl(Acl.ALL, new AuthId("auth", ""))), login(writer, LOGIN));
             assertThat(written).as("written under " + writer).hasSize(1);
@@ -47,7 +47,7 @@ class DigestSchemeTest {
     }
 
     @Test
-    void aWrongPasswordOfTheSameShapeOpensNothingUnderAnyCharset() {
+    void aSimilarWrongPasswordIsDeniedUnderEveryCharset() {
         byte[] owner = "b\u00f6b:p\u00c1ss".getBytes(UTF_8);
         byte[] stranger = "b\u00f6b:p\u00cdss".getBytes(UTF_8); // Windows-1252 lacks the last byte of both letters.
         for (Charset writer : CHARSETS) {
@@ -64,12 +64,12 @@ class DigestSchemeTest {
     }
 
     @Test
-    void aCharsetThatLacksLettersWritesWhatUtf8Does() {
+    void aCharsetThatCannotDecodeThePasswordGivesTheUtf8Identity() {
         assertThat(login(US_ASCII, LOGIN).get(0)).isEqualTo(login(UTF_8, LOGIN).get(0));
     }
 
     @Test
-    void whatTheOriginalWroteInTheLocaleCOpensForItsOwner() {
+    void anAclThatZooKeeperWroteInTheCLocaleAdmitsItsOwner() {
         AuthId lossy =
                 login(UTF_8, "b\ufffd\ufffdb:p\ufffd\ufffdss".getBytes(UTF_8)).get(0);
         for (Charset reader : CHARSETS) {
@@ -80,7 +80,7 @@ class DigestSchemeTest {
     }
 
     @Test
-    void furtherIdentitiesAreNeitherShownNorClaimedNorPutIntoLists() {
+    void fallbackIdentitiesAreHiddenAndCannotBeUsedInAuthPacketsOrAcls() {
         AuthPackets packets = new AuthPackets(new OptionsDraft().options());
         List<AuthId> identities = login(UTF_8, LOGIN);
         assertThat(identities).hasSizeGreaterThan(1);
@@ -101,7 +101,7 @@ class DigestSchemeTest {
     }
 
     @Test
-    void theSuperUserIsKnownByAnyReadingOfItsPassword() {
+    void theSuperUserIsRecognizedUnderEveryCharset() {
         for (Charset maker : CHARSETS) {
             String superDigest = login(maker, LOGIN).get(0).id();
             for (Charset reader : CHARSETS) {

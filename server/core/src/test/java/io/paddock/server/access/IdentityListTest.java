@@ -18,7 +18,7 @@ class IdentityListTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
-    void noListChangesWhateverIsMadeOfIt(long seed) {
+    void addingAnIdentityNeverChangesAnExistingList(long seed) {
         Random random = new Random(seed);
         List<List<AuthId>> lists = new ArrayList<>(List.of(List.of()));
         List<List<AuthId>> models = new ArrayList<>(List.of(List.of()));
@@ -40,7 +40,7 @@ class IdentityListTest {
 
     /** Copies would take 80 GB. */
     @Test
-    void allListsOfAConnectionTogetherTakeRoomInProportionToTheLongest() {
+    void allListsOfAConnectionTakeMemoryInProportionToTheLongest() {
         List<List<AuthId>> lists = new ArrayList<>(List.of(List.of()));
         for (int i = 0; i < 200_000; i++) {
             lists.add(IdentityList.with(lists.get(i), user(i)));

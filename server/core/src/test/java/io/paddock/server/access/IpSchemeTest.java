@@ -9,7 +9,7 @@ class IpSchemeTest {
     private final IpScheme scheme = new IpScheme();
 
     @Test
-    void moreEntriesThanItRemembersAreNotMixedUp() {
+    void entriesMatchCorrectlyWhenTheCacheOverflows() {
         for (int round = 0; round < 2; round++) {
             for (int i = 0; i < 10_000; i++) {
                 String net = "10." + i / 256 + "." + i % 256;
@@ -20,7 +20,7 @@ class IpSchemeTest {
     }
 
     @Test
-    void aRangeThatItKnowsAsAnEntryIsNoAddressOfAClient() {
+    void aCachedRangeIsNotAcceptedAsAClientAddress() {
         assertThat(scheme.matches("10.0.0.1", "10.0.0.0/8")).isTrue();
         assertThat(scheme.matches("10.0.0.0/8", "10.0.0.0/8")).isFalse();
     }

@@ -23,13 +23,13 @@ class MemberChangeTest {
                 " 3 = c:1:2;c:3, 1=a:1:2;a:3",
                 "3=c:1:2;a:3,1=a:1:2;a:4"
             })
-    void aJoinerIsNamedWithOrWithoutTheWordServer(String joining) {
+    void aJoiningServerIsAcceptedWithOrWithoutTheServerPrefix(String joining) {
         assertThat(with(joining).voters()).containsExactly(1L, 2L, 3L);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3=a:1:5;3", "3=a:4:5;a:3"})
-    void aJoinerCannotHaveAnAddressOfAnother(String joining) {
+    void aJoiningServerCannotUseTheAddressOfAnotherServer(String joining) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> with(joining))
                 .withMessageContaining("servers 1 and 3 have the same address");

@@ -58,7 +58,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void everyLimitOnTheNewestTransactionsIsWithinTheOneThatIsReserved() {
+    void theLimitsOnRecentTransactionsFitWithinTheReservedMemory() {
         assertThat(budgets()).allSatisfy(budget -> {
             assertThat(budget.extendedCommitLogBytes()).isLessThanOrEqualTo(budget.commitLogBytes());
             assertThat(budget.commitLogBytes() + budget.uncommittedBytes()).isLessThan(budget.learnerQueueBytes());

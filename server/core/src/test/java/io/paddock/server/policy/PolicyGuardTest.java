@@ -62,7 +62,7 @@ class PolicyGuardTest {
     }
 
     @Test
-    void aFullTableSaysThatItIsIncompleteAndLeavesRoomForRefusals() {
+    void aFullTableIsMarkedIncompleteAndRefusalsAreStillRecorded() {
         IntStream.range(0, 5_000)
                 .forEach(i -> read(List.of(new AuthId("ip", "10.0." + i / 256 + "." + i % 256)), "/a"));
         read(HOST, "/b");

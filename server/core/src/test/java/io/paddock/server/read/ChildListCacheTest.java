@@ -47,7 +47,7 @@ class ChildListCacheTest {
     }
 
     @Test
-    void aZnodeThatTakesTheNumberOfAnotherHasItsOwnList() {
+    void aZnodeThatReusesANodeNumberDoesNotInheritTheCachedList() {
         List<String> children = fill("/a", ChildListCache.CHILDREN_MIN);
         List.of("/a", "/a").forEach(this::list);
         int number = tree.find(Path.of("/a"));
@@ -63,7 +63,7 @@ class ChildListCacheTest {
 
     /** Several changes share a zxid, as those of a multi do. */
     @Test
-    void whateverChangesEveryListIsThatOfTheTree() {
+    void cachedListsMatchTheTreeAfterRandomChanges() {
         Random random = new Random(1);
         List<List<String>> families = new ArrayList<>();
         for (int i = 0; i < 4; i++) {

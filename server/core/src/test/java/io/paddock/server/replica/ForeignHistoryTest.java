@@ -9,7 +9,7 @@ class ForeignHistoryTest {
     private final ForeignHistory foreignHistory = new ForeignHistory(1_000);
 
     @Test
-    void anEarlierLeaderForLongIsThatOfAnotherEnsemble() {
+    void aLeaderWithAnOlderEpochIsForeignAfterOneSecond() {
         for (long nowMs = 0; nowMs <= 1_000; nowMs += 250) {
             foreignHistory.onFound(1, 4, 99, nowMs);
             assertThat(foreignHistory.isCertain(nowMs)).isFalse();
@@ -19,7 +19,7 @@ class ForeignHistoryTest {
     }
 
     @Test
-    void anEarlierLeaderThatIsReplacedWasTheEndOfAnElection() {
+    void aLeaderWithANewerEpochResetsTheSuspicion() {
         foreignHistory.onFound(1, 4, 5, 0);
         foreignHistory.onFound(1, 4, 5, 400);
         foreignHistory.onFound(1, 6, 5, 800);
@@ -28,14 +28,14 @@ class ForeignHistoryTest {
     }
 
     @Test
-    void whatWasSeenOnceAndLongAgoSaysNothing() {
+    void twoSightingsFarApartProveNothing() {
         foreignHistory.onFound(1, 4, 5, 0);
         foreignHistory.onFound(1, 4, 5, 5_000);
         assertThat(foreignHistory.isCertain(5_000)).isFalse();
     }
 
     @Test
-    void aServerThatIsElectedAgainAndAgainProvesNothing() {
+    void aLeaderThatIsElectedInEverNewRoundsProvesNothing() {
         for (long round = 1; round <= 20; round++) {
             foreignHistory.onFound(round, 4, 5, 100 * round);
             assertThat(foreignHistory.isCertain(100 * round)).isFalse();

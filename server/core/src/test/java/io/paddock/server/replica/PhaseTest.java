@@ -16,7 +16,7 @@ class PhaseTest {
     }
 
     @Test
-    void theWaitsComeInAnyOrderAndOnlyBeforeAnElection() {
+    void waitingPhasesFollowInAnyOrderAndOnlyBeforeAnElection() {
         List<Phase> before = List.of(Phase.UNATTACHED, Phase.RESUMING_LOG, Phase.BACKING_OFF, Phase.AWAITING_DISK);
         assertThat(Stream.of(Phase.values()).filter(Phase::isBeforeElection)).isEqualTo(before);
         for (Phase next : List.of(Phase.RESUMING_LOG, Phase.BACKING_OFF, Phase.AWAITING_DISK, Phase.ELECTING)) {

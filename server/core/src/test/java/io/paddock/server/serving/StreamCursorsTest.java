@@ -24,7 +24,7 @@ class StreamCursorsTest {
             Beginning.at(0, 0));
 
     @Test
-    void aLinkIsTakenApartWhenTheLastLoopHasLeftIt() {
+    void aBatchIsUnlinkedWhenTheLastEventLoopHasPassedIt() {
         Applied first = replica.tail();
         StreamCursors cursors = new StreamCursors(first, 2);
         Applied second = replica.applyCommitted();

@@ -70,7 +70,7 @@ class AccessPolicyTest {
     }
 
     @Test
-    void whatApplicationsDoOutsideTheirPrefixIsNoRefusal() {
+    void routineRequestsOutsideAnApplicationsPrefixAreNotRefused() {
         client.ok(new Exists(Path.ROOT, false));
         client.ok(new Exists(Path.of("/apps"), true));
         client.ok(watchData("/zookeeper/config"));

@@ -50,7 +50,7 @@ class DeferredReadsTest {
     private final Client bystander = bench.connected();
 
     @Test
-    void writesAndReadsInTurnNeedOneForce() {
+    void alternatingWritesAndReadsNeedOneFsync() {
         client.ok(Client.create("/a"));
         for (int i = 0; i < 100; i++) {
             client.send(setData("/a", "v" + i));
@@ -67,7 +67,7 @@ class DeferredReadsTest {
 
     /** Another event loop may keep the batch for seconds, and no limit counts the reads in it. */
     @Test
-    void aBatchDoesNotKeepTheRequestsThatAreAnswered() {
+    void aBatchReleasesItsRequestsAfterTheirResponses() {
         client.ok(Client.create("/a"));
         client.send(setData("/a", "first"));
         client.send(getData("/a"));
@@ -88,7 +88,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void readsOfManyZnodesAreAnsweredAsOfTheirPlace() {
+    void readsOfManyZnodesSeeTheTreeAtTheirPositionInThePipeline() {
         client.ok(Client.create("/a"));
         for (int i = 1; i <= 3; i++) {
             client.send(Client.create("/a/" + i, 1));
@@ -109,7 +109,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void soAreTheEphemeralsAndIdentitiesOfTheSession() {
+    void getEphemeralsAndWhoAmISeeTheStateAtTheirPositionInThePipeline() {
         for (int i = 1; i <= 3; i++) {
             client.send(Client.create("/e" + i, 1));
             client.send(new GetEphemerals(Path.of("/e")));
@@ -130,7 +130,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void theEphemeralsThatAClientIsCreatingAreExpectedOfItsLists() {
+    void pendingEphemeralsCountTowardTheEstimatedSizeOfGetEphemerals() {
         for (int i = 0; i < 20; i++) {
             client.send(Client.create("/" + "e".repeat(5_000) + i, 1));
         }
@@ -144,7 +144,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aMultiReadThatHasGrownBeyondItsLimitCostsItsConnection() {
+    void aMultiReadThatHasGrownBeyondItsLimitClosesItsConnection() {
         client.ok(Client.create("/a"));
         bystander.send(setData("/a", "x".repeat(LONG_BYTES)));
         bystander.endBurst();
@@ -158,7 +158,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void clickHouseGetsAnErrorInsteadBecauseItWouldLoseItsSession() {
+    void clickHouseGetsAnErrorAndKeepsItsConnectionWhenAMultiReadOutgrowsItsLimit() {
         assertThat(client.error(getData("/keeper/feature_flags"))).isEqualTo(ErrorCode.NO_NODE);
         client.ok(Client.create("/a"));
         bystander.send(setData("/a", "x".repeat(LONG_BYTES)));
@@ -197,7 +197,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aMultiReadHasOnlyTheRoomThatOthersHaveLeft() {
+    void aMultiReadGetsOnlyTheMemoryThatEarlierReadsHaveLeft() {
         client.ok(Client.create("/a"));
         bystander.send(setData("/a", "x".repeat(LONG_BYTES)));
         bystander.endBurst();
@@ -212,7 +212,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void syncsAndReadsInTurnAreAllSubmittedAtOnce() {
+    void alternatingSyncsAndReadsAreAllSubmittedAtOnce() {
         for (int i = 0; i < 10; i++) {
             client.send(new Sync(Path.ROOT));
             client.send(getData("/"));
@@ -224,7 +224,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aSyncWhoseAnswerIsLateIsAnsweredWithTheWriteBehindItAndOnlyOnce() {
+    void aLateSyncGetsOneResponseTogetherWithTheNextWrite() {
         client.send(1, new Sync(Path.ROOT));
         client.send(2, watchData("/"));
         client.send(3, setData("/", "new"));
@@ -239,7 +239,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aLateSyncIsNotAnsweredWithALaterZxidThanTheWriteBehindIt() {
+    void aLateSyncGetsNoHigherZxidThanTheNextWrite() {
         client.send(1, new Sync(Path.ROOT));
         client.send(2, setData("/", "new"));
         client.endBurst();
@@ -255,7 +255,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void lastingWatchesBeginAndEndAtTheirPlace() {
+    void persistentWatchesAreAddedAndRemovedInPipelineOrder() {
         client.send(1, Client.create("/a"));
         client.send(2, new AddWatch(Path.of("/a"), AddWatchMode.PERSISTENT));
         client.send(3, setData("/a", "seen"));
@@ -266,7 +266,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void longRepliesAreOvertakenAsFarAsThereIsRoomWhichComesBackWhenTheirClientLeaves() {
+    void largeReadsAreDeferredUpToTheBudgetAndADisconnectReleasesIt() {
         client.ok(Client.create("/a"));
         client.ok(setData("/a", "x".repeat(30_000)));
         for (int round = 0; round < 3; round++) {
@@ -286,7 +286,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void loginsArePassedAndAnsweredAtTheirPlaceWithoutAZxid() {
+    void writesOvertakeAuthPacketsWhoseResponsesStayInOrderWithoutAZxid() {
         for (int i = 0; i < 5; i++) {
             client.send(2 * i + 1, setData("/", "next"));
             client.send(-4, new Auth(0, "digest", "bob:pw".getBytes(StandardCharsets.UTF_8)));
@@ -301,7 +301,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void noWritePassesALoginThatHasFailed() {
+    void noWriteOvertakesAFailedAuthentication() {
         client.send(1, Client.create("/a"));
         client.send(-4, new Auth(0, "unknown", new byte[0]));
         client.send(2, Client.create("/b"));
@@ -311,7 +311,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void listsTakeTheRoomThatTheirNamesNeed() {
+    void childListsReserveOnlyTheMemoryThatTheirNamesNeed() {
         client.ok(Client.create("/a"));
         for (int i = 0; i < 600; i++) {
             client.ok(Client.create("/a/" + i));
@@ -336,7 +336,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void longRepliesStandWholeBetweenEventsAndShortOnes() {
+    void largeResponsesStayIntactBetweenEventsAndSmallResponses() {
         String first = "x".repeat(17_000);
         String second = "x".repeat(16_999) + "y";
         client.ok(Client.create("/a"));
@@ -356,7 +356,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aReadDoesNotWaitForTheForceOfTheWriteThatHasPassedIt() {
+    void aReadDoesNotWaitForTheFsyncOfTheWriteThatOvertookIt() {
         client.send(1, Client.create("/a"));
         client.endBurst();
         bench.deliver();
@@ -372,7 +372,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void itsWatchSeesThatWriteAndNoneBefore() {
+    void theWatchOfADeferredReadFiresOnlyForLaterWrites() {
         client.send(1, Client.create("/a"));
         client.send(2, setData("/a", "unwatched"));
         client.send(3, watchData("/a"));
@@ -382,7 +382,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void itsWatchMakesLaterLinksAConcernOfTheShard() {
+    void theWatchOfADeferredReadWakesTheShardForLaterBatches() {
         Client other = bench.client(bench.addShard()).connect();
         client.send(1, Client.create("/a"));
         client.send(2, watchData("/a"));
@@ -395,7 +395,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void whatIsTooLongOrUnusualIsNotOvertaken() {
+    void writesDoNotOvertakeOversizedReadsAndCloseSessionOvertakesNoRead() {
         client.ok(Client.create("/long"));
         client.ok(setData("/long", "x".repeat(LONG_BYTES)));
         assertOnlyTheFirstIsSubmitted(Client.create("/a"), getData("/long"), Client.create("/b"));
@@ -416,7 +416,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void repliesThatHaveBecomeLongAreBoundedAndTheirRoomComesBack() {
+    void responsesThatHaveGrownLargeAreBoundedAndReleaseTheirMemory() {
         client.ok(Client.create("/a"));
         client.ok(Client.create("/steady"));
         client.ok(setData("/steady", "x".repeat(20_000)));
@@ -436,7 +436,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void soAreManyThatHaveGrownALittle() {
+    void manyResponsesThatHaveGrownALittleAreBounded() {
         client.ok(Client.create("/a"));
         Client greedy = readWhileItGrows(200, 10_000);
         assertThat(greedy.taken()).hasSizeBetween(2 * 30, 2 * 34);
@@ -444,7 +444,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void whatAClientWritesItselfIsExpectedOfItsReads() {
+    void aClientsPendingWritesCountTowardTheEstimatedSizeOfItsReads() {
         client.ok(Client.create("/a"));
         client.send(setData("/a", "x".repeat(10_000)));
         for (int i = 0; i < 500; i++) {
@@ -474,7 +474,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aClientThatTakesNothingIsSentABoundedNumberOfReplies() {
+    void aClientThatStopsReadingIsSentABoundedNumberOfResponses() {
         client.ok(Client.create("/a"));
         client.ok(setData("/a", "x".repeat(16_000)));
         for (int i = 0; i < 100; i++) {
@@ -493,7 +493,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void aClientThatLeavesTakesItsReadsWithItAndLeavesNoWatch() {
+    void aDisconnectDropsDeferredReadsAndLeavesNoWatch() {
         client.send(Client.create("/a"));
         client.send(watchData("/a"));
         client.send(Client.create("/b"));
@@ -505,7 +505,7 @@ class DeferredReadsTest {
     }
 
     @Test
-    void noReadIsAnsweredBehindAWriteOfASessionThatHasMoved() {
+    void aReadGetsNoResponseAfterAWriteOfASessionThatHasMoved() {
         client.send(1, Client.create("/a"));
         client.send(2, getData("/"));
         client.send(3, Client.create("/b"));

@@ -29,7 +29,7 @@ class FleetTest {
             Stream.generate(bench::connected).limit(CLIENTS).toList();
 
     @Test
-    void aShortReadPassesThoseThatComeBack() {
+    void aSmallReadOvertakesClientsThatRestoreTheirWatches() {
         fleet.forEach(each -> each.send(ALL));
         bench.shard.endOfBurst();
 
@@ -43,7 +43,7 @@ class FleetTest {
     }
 
     @Test
-    void itPassesThoseThatHaveMissedMuchToo() {
+    void aSmallReadOvertakesClientsThatHaveMissedManyEvents() {
         MISSING.forEach(path -> other.ok(Client.create(path.toString())));
         fleet.forEach(each -> each.send(missedBelow(Path.ROOT)));
         bench.shard.endOfBurst();
@@ -58,7 +58,7 @@ class FleetTest {
     }
 
     @Test
-    void onlyWhoHasMissedMuchWaitsForRoom() {
+    void onlyAClientThatHasMissedManyEventsWaitsForOutputMemory() {
         MISSING.forEach(path -> other.ok(Client.create(path.toString())));
         bench.outbound.exhaust();
         fleet.get(0).send(missedBelow(Path.ROOT));
@@ -73,7 +73,7 @@ class FleetTest {
     }
 
     @Test
-    void theWatchesOfThoseThatLeaveGoInPortionsAndTellNobody() {
+    void watchesOfDisconnectedClientsAreRemovedInPortionsAndNeverFire() {
         fleet.forEach(each -> each.ok(ALL));
         other.ok(ALL);
 
@@ -90,7 +90,7 @@ class FleetTest {
     }
 
     @Test
-    void clientsThatComeAndGoDoNotFillTheTable() {
+    void connectionChurnDoesNotFillTheWatchTable() {
         int atOnce = 3 * DeferredWatchRemoval.PORTION_PATHS / PATHS;
         for (int first = 0; first + atOnce <= CLIENTS; first += atOnce) {
             List<Client> some = fleet.subList(first, first + atOnce);
@@ -102,7 +102,7 @@ class FleetTest {
     }
 
     @Test
-    void anOperatorIsShownNoneOfThem() {
+    void reportsShowNoWatchesOfDisconnectedClients() {
         fleet.forEach(each -> each.ok(ALL));
         fleet.forEach(Client::disconnect);
         assertThat(bench.shard.watches().watchCount()).isZero();

@@ -56,7 +56,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void theEventsOfOneTransactionLeaveInPieces() {
+    void theEventsOfOneTransactionAreSentInSeveralFlushes() {
         int changes = 90;
         carryOut(new Multi(Collections.nCopies(changes, setData(LONG, "new"))));
 
@@ -70,7 +70,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void nothingIsReadBeforeTheLastEventOfWhatItShows() {
+    void aReadWaitsForTheEventsOfAllChangesThatItSees() {
         int changes = 4 * CHANGES_PER_FLUSH;
         change(changes);
         Client watcher = watchers.get(0);
@@ -89,7 +89,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void answersStayBehindTheirEventsAcrossThePieces() {
+    void responsesFollowTheirEventsAcrossFlushes() {
         Client watcher = watchers.get(0);
         int changes = 3 * CHANGES_PER_FLUSH;
         submit(watcher, changes);
@@ -108,7 +108,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void aSessionThatEndsAmongThemIsClosedBehindThem() {
+    void aClosingSessionGetsItsPendingEventsFirst() {
         Client watcher = watchers.get(0);
         submit(writer, 2 * CHANGES_PER_FLUSH);
         watcher.send(new CloseSession());
@@ -124,7 +124,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void pingsAndWritesGoOnMeanwhile() {
+    void pingsAndWritesContinueDuringAnEventBacklog() {
         Client other = bench.connected();
         change(3 * CHANGES_PER_FLUSH);
         reader.send(getData("/busy"));
@@ -145,7 +145,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void aClientThatLeavesMeanwhileStillEndsItsSession() {
+    void aClientThatDisconnectsDuringAnEventBacklogStillClosesItsSession() {
         change(2 * CHANGES_PER_FLUSH);
         reader.send(getData("/busy"));
         reader.send(new CloseSession());
@@ -161,7 +161,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void theEndOfATermWaitsForAllOfThem() {
+    void theEndOfATermWaitsForTheEventBacklog() {
         submit(writer, 3 * CHANGES_PER_FLUSH);
         reader.send(Client.create("/last"));
         reader.endBurst();
@@ -173,7 +173,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void theEndOfATermThatTakesTooLongLeavesTheBusiestBehind() {
+    void aSlowEndOfATermDisconnectsTheBusiestWatchers() {
         submit(writer, 10 * CHANGES_PER_FLUSH);
         reader.send(Client.create("/last"));
         reader.endBurst();
@@ -187,7 +187,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void whoeverGetsTheMostIsCutOffWhenTheStreamRunsAway() {
+    void theBusiestWatchersAreDisconnectedWhenTheBacklogExceedsItsLimit() {
         writer.ok(Client.create("/quiet"));
         Client modest = watching("/quiet");
         change(CHANGES_PER_FLUSH + 1);
@@ -207,7 +207,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void nobodyIsCutOffForTheEventsOfThoseThatAreGone() {
+    void noClientIsDisconnectedForTheEventsOfClosedConnections() {
         for (Client watcher : watchers) {
             for (int i = 0; i < DeferredWatchRemoval.FEW_PATHS; i++) {
                 watcher.ok(new AddWatch(Path.of("/other" + i), AddWatchMode.PERSISTENT));
@@ -228,7 +228,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void theyAreCutOffWhenReadsHaveWaitedTooLong() {
+    void theBusiestWatchersAreDisconnectedWhenReadsHaveWaitedTooLong() {
         change(5 * CHANGES_PER_FLUSH);
         bench.shard.endOfBurst();
         bench.nowMs += StreamCursor.BEHIND_MS_MAX;
@@ -242,7 +242,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void floodsThatPassCutNobodyOffHoweverManyThereAre() {
+    void repeatedShortEventFloodsDisconnectNoWatcher() {
         for (int flood = 0; flood < 10; flood++) {
             change(CHANGES_PER_FLUSH + 1);
             bench.shard.endOfBurst();
@@ -256,7 +256,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void costlyReadsWithShortRepliesLetOthersIn() {
+    void expensiveReadsWithSmallResponsesYieldToOtherClients() {
         Client owner = bench.connected();
         owner.ok(new Multi(IntStream.range(0, WorkBudget.HOLD_STEPS)
                 .<ClientRequest>mapToObj(i -> Client.create("/" + i, CreateMode.EPHEMERAL.flags()))
@@ -279,7 +279,7 @@ class LongBurstsTest {
     }
 
     @Test
-    void aClientThatIsNotReadBecauseItsWritesWaitCountsAsHeard() {
+    void aClientUnderBackpressureKeepsItsSessionAlive() {
         for (int i = 0; i <= 1000; i++) {
             reader.send(Client.create("/" + i));
         }

@@ -24,7 +24,7 @@ class LongRepliesTest {
     private final ShardBench bench = new ShardBench(new ShardSettings().listener(heard));
 
     @Test
-    void clientsThatTakeTurnsShareOneArray() {
+    void alternatingClientsShareOneArray() {
         Client first = reader("/a", 900_000);
         Client second = reader("/b", 900_000);
         MultiRead read = new MultiRead(List.of(Client.getData("/a")));
@@ -89,7 +89,7 @@ class LongRepliesTest {
     }
 
     @Test
-    void manyOfThemLeaveTheGateInBetweenAndEachClientGetsItsOwn() {
+    void theTreeLockIsReleasedBetweenLargeResponsesAndEachClientGetsItsOwnData() {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             clients.add(reader("/" + i, 300_000));
@@ -113,7 +113,7 @@ class LongRepliesTest {
     }
 
     @Test
-    void whileTooManyOfThemAreUntakenFurtherOnesWaitAndShortOnesDoNot() {
+    void onlyLargeResponsesWaitWhileOutputMemoryIsExhausted() {
         Client waits = reader("/long", 100_000);
         Client passes = reader("/short", 100);
         bench.outbound.exhaust();
@@ -131,7 +131,7 @@ class LongRepliesTest {
     }
 
     @Test
-    void roomForOneGoesToTheOldestAndWakesNoOther() {
+    void freedOutputMemoryGoesToTheOldestWaiterAndWakesNoOther() {
         Client newcomer = reader("/long", 300_000);
         List<Client> herd = Stream.generate(bench::connected).limit(100).toList();
         bench.outbound.exhaust();
@@ -169,7 +169,7 @@ class LongRepliesTest {
     }
 
     @Test
-    void aShortReadPassesAHerdOfThem() {
+    void aSmallReadOvertakesManyLargeReads() {
         List<Client> herd = new ArrayList<>();
         reader("/long", 900_000);
         for (int i = 0; i < 60; i++) {
@@ -191,7 +191,7 @@ class LongRepliesTest {
     }
 
     @Test
-    void shortReadsThatFillEveryPassageDoNotStarveALongOne() {
+    void smallReadsThatFillEveryLockHoldDoNotStarveALargeRead() {
         Client patient = reader("/long", 100_000);
         Client greedy = reader("/short", 16_000);
         for (int i = 0; i < 3_000; i++) {

@@ -50,7 +50,7 @@ class PipelineModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void repliesAndEventsAreThoseOfOneHistory(int seed) {
+    void responsesAndEventsMatchOneSequentialHistory(int seed) {
         Random random = new Random(seed);
         ShardBench bench = new ShardBench(new ShardSettings()
                 .eagerAclCheck(seed % 3 == 0)

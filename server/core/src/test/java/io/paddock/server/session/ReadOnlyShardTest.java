@@ -18,7 +18,7 @@ class ReadOnlyShardTest {
     private final ShardBench bench = new ShardBench(new ShardSettings().mode(ServingMode.READ_ONLY));
 
     @Test
-    void whoWantsToWriteIsSentToAnotherServer() {
+    void aClientThatDoesNotAllowReadOnlyModeIsDisconnected() {
         Client client = bench.client().knock(0, 5000, 0, new byte[16]);
         bench.settle();
         assertThat(client.hasResponse()).isFalse();
@@ -26,7 +26,7 @@ class ReadOnlyShardTest {
     }
 
     @Test
-    void whoIsContentWithReadingReadsAndChangesNothing() {
+    void aReadOnlyClientCanReadButNotWrite() {
         Client client = bench.client().knock(new ConnectRequest(0, 0, 5000, 0, new byte[16], true, true));
         bench.settle();
         assertThat(client.response().readOnly()).isTrue();

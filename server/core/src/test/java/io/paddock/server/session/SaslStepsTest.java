@@ -42,7 +42,7 @@ class SaslStepsTest {
     }
 
     @Test
-    void whatFollowsALoginCountsWithItsIdentity() {
+    void aRequestAfterASaslStepIsProcessedAfterAuthentication() {
         client.logins = (token, who) -> success(who);
         client.send(1, token("bob"));
         client.send(2, Client.create("/a"));
@@ -54,7 +54,7 @@ class SaslStepsTest {
     }
 
     @Test
-    void whatComesWhileALoginTakesLongWaitsForItsIdentity() {
+    void requestsWaitForTheResultOfASlowSaslStep() {
         loginsTakeLong();
         client.send(1, token("bob"));
         client.send(2, Client.create("/a"));
@@ -75,7 +75,7 @@ class SaslStepsTest {
     }
 
     @Test
-    void aFailedLoginIsAnsweredWithAnEmptyBodyThenTheConnectionEndsAndTheSessionStays() {
+    void aFailedAuthenticationGetsAnEmptyResponseAndClosesTheConnectionButNotTheSession() {
         client.logins = (token, who) -> new SaslStepResult(ErrorCode.AUTH_FAILED, null, who);
         client.send(1, token("bob"));
         client.send(2, Client.create("/a"));
@@ -90,7 +90,7 @@ class SaslStepsTest {
     }
 
     @Test
-    void theEndOfALoginWhoseClientIsGoneChangesNothing() {
+    void aSaslResultForADisconnectedClientIsIgnored() {
         loginsTakeLong();
         client.send(1, token("bob"));
         client.disconnect();
@@ -100,7 +100,7 @@ class SaslStepsTest {
     }
 
     @Test
-    void aStepWithoutATokenEndsTheConnection() {
+    void aStepWithoutATokenClosesTheConnection() {
         assertThat(client.frame(new byte[] {0, 0, 0, 5, 0, 0, 0, 102, -1, -1, -1, -1}))
                 .contains("no token");
     }

@@ -28,7 +28,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aWriteConcernsOnlyTheShardOfItsClient() {
+    void aWriteWakesOnlyTheShardOfItsClient() {
         Applied link = carriedOut(setData("/a", "new"));
 
         assertThat(bench.shard.wakeFilter().matches(link)).isTrue();
@@ -36,13 +36,13 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aLongWriteWaitsInMemoryForNoShard() {
+    void aLargeWriteWakesOtherShardsToReleaseItsMemory() {
         assertThat(other.wakeFilter().matches(carriedOut(setData("/a", "x".repeat(100_000)))))
                 .isTrue();
     }
 
     @Test
-    void aShardThatWasNotToldReadsWhatIsNew() {
+    void aShardThatWasNotWokenStillReadsTheLatestState() {
         Applied link = null;
         for (int i = 0; i < 10; i++) {
             link = carriedOut(setData("/a", "new " + i));
@@ -55,7 +55,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aChangeConcernsAShardFromItsFirstWatchUntilAReadFindsThemGone() {
+    void aChangeWakesAShardFromItsFirstWatchUntilAReadFindsNoWatchLeft() {
         bystander.ok(watchData("/a"));
         assertThat(other.wakeFilter().matches(carriedOut(setData("/a", "new")))).isTrue();
         bench.publish();
@@ -67,7 +67,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aRefusedWriteIsNothingToWatchers() {
+    void aFailedWriteDoesNotWakeAWatchingShard() {
         bystander.ok(watchData("/a"));
 
         assertThat(other.wakeFilter().matches(carriedOut(setData("/missing", "new"))))
@@ -75,7 +75,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aChangeThatFindsNoWatchIsNothingToWatchers() {
+    void aChangeOfAnUnwatchedPathDoesNotWakeAWatchingShard() {
         writer.ok(Client.create("/b"));
         bystander.ok(watchData("/a"));
 
@@ -83,7 +83,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aNewChildConcernsWhoWatchesItsParent() {
+    void aNewChildWakesAShardThatWatchesItsParent() {
         bystander.ok(new GetChildren(Path.of("/a"), true));
 
         assertThat(other.wakeFilter().matches(carriedOut(Client.create("/a/b"))))
@@ -91,7 +91,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aChangeConcernsWhoWatchesAboveIt() {
+    void aChangeWakesAShardWithARecursiveWatchOnAnAncestor() {
         writer.ok(Client.create("/a/b"));
         writer.ok(Client.create("/a/b/c"));
         writer.ok(Client.create("/d"));
@@ -103,7 +103,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aNewSessionConcernsOnlyTheShardOfItsClient() {
+    void aNewSessionWakesOnlyTheShardOfItsClient() {
         bench.client().knock(0, 10_000, 0, new byte[16]).endBurst();
         bench.deliver();
         Applied link = bench.sync();
@@ -114,7 +114,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void theEndOfASessionConcernsOnlyTheShardThatHasIt() {
+    void aClosedSessionWakesOnlyItsOwnShard() {
         other.closeSession(other.connectionOf(bystander.session));
         bench.deliver();
         Applied link = bench.sync();
@@ -125,7 +125,7 @@ class ShardWakeupTest {
     }
 
     @Test
-    void aSessionThatComesBackElsewhereConcernsTheShardThatItLeaves() {
+    void aSessionThatMovesWakesItsPreviousShard() {
         bench.client().knock(0, 10_000, bystander.session, bystander.password).endBurst();
         bench.deliver();
 

@@ -20,7 +20,7 @@ class SharedPoolTest {
     private final Client other = clientOfNewLoop();
 
     @Test
-    void oneClientMayHaveAllOfItAndTheOtherLoopKeepsItsShare() {
+    void oneClientMayBorrowTheWholePoolAndTheOtherLoopKeepsItsShare() {
         assertThat(writeUntilStopped(one)).isEqualTo(SHARE + SPARE + 1);
         assertThat(writeUntilStopped(other)).isEqualTo(SHARE + 1);
         bench.settle();
@@ -29,7 +29,7 @@ class SharedPoolTest {
     }
 
     @Test
-    void aLimitThatWasRaisedFarIsThereForOneClientToo() {
+    void oneClientMayBorrowTheWholeOfAVeryLargePool() {
         spare.giveBack(10_000 - SPARE);
         for (int round = 0; round < 4; round++) { // The connection's write window has to grow first.
             writeUntilStopped(one);
@@ -39,7 +39,7 @@ class SharedPoolTest {
     }
 
     @Test
-    void itComesBackWhenTheClientLeaves() {
+    void borrowedSlotsAreReturnedWhenTheClientDisconnects() {
         writeUntilStopped(one);
         one.disconnect();
         bench.settle();
@@ -47,7 +47,7 @@ class SharedPoolTest {
     }
 
     @Test
-    void aClientThatTakesNothingKeepsNone() {
+    void aClientThatStopsReadingKeepsNoBorrowedSlots() {
         one.writable = false;
         for (int i = 0; i < 100; i++) {
             one.send(Client.getData("/"));
@@ -57,7 +57,7 @@ class SharedPoolTest {
     }
 
     @Test
-    void overtakenRepliesOfAllLoopsShareTheirBytes() {
+    void deferredReadsOfAllLoopsShareOneMemoryPool() {
         int replyBytes = 16_000 + NodeReads.PART_BYTES;
         int own = DeferredReads.CONNECTION_BYTES_MAX / replyBytes;
         Client first = readerOfNewLoop();

@@ -19,7 +19,7 @@ class ThirdPartyClientsTest {
 
     /** As ClickHouse's does when a request has taken too long. */
     @Test
-    void aSessionEndsAlthoughItsClientHangsUpBehindUnansweredRequests() {
+    void aSessionClosesAlthoughItsClientDisconnectsWithRequestsInFlight() {
         client.send(Client.create("/a"));
         client.send(Client.getData("/a"));
         client.send(new CloseSession());
@@ -40,7 +40,7 @@ class ThirdPartyClientsTest {
 
     /** As Finagle's does. */
     @Test
-    void whatWatchesHaveMissedIsToldWhenTheLoginComesBehindThem() {
+    void missedEventsAreSentWhenAuthenticationFollowsSetWatches() {
         AuthId bob = new AuthId("digest", "bob:ikIaKsbtGweaHnb/jKn7OHqbunM=");
         bench.connected().ok(Client.create("/secret", List.of(new Acl(Acl.ALL, bob))));
 
@@ -59,7 +59,7 @@ class ThirdPartyClientsTest {
 
     /** One of Rust's pings at two thirds of the timeout. */
     @Test
-    void aSessionThatWasSilentForLongIsReportedAtOnce() {
+    void activityAfterALongIdlePeriodIsReportedAtOnce() {
         bench.nowMs += 1_600;
         client.send(Client.getData("/"));
         client.endBurst();
@@ -74,7 +74,7 @@ class ThirdPartyClientsTest {
 
     /** A program closes its client behind asynchronous writes. The end of a local session needs no quorum, and would be there first. */
     @Test
-    void whereSessionsMayBeLocalTheirEndWaitsForTheAnswersBeforeIt() {
+    void withLocalSessionsCloseSessionWaitsForEarlierResponses() {
         ShardBench local = new ShardBench(new ShardSettings().localSessions(true));
         Client closing = local.connected();
 
@@ -89,7 +89,7 @@ class ThirdPartyClientsTest {
     }
 
     @Test
-    void aClientThatIsNotReadBecauseItsServerEndsKeepsItsSession() {
+    void aSessionDoesNotExpireWhileAStoppingServerNoLongerReadsIt() {
         bench.shard.stopReading(() -> {});
         bench.pass(30_000);
         assertThat(bench.tree.sessions()).containsKey(client.session);

@@ -41,7 +41,7 @@ class TreeLockRacesTest {
     }
 
     @Test
-    void aLoopThatIsSlowerThanTheReplicaHoldsItUpAndComesToAnEnd() {
+    void aLoopThatIsSlowerThanTheReplicaCatchesUpUnderTheTreeLock() {
         client.send(11, Client.create("/a"));
         client.endBurst();
         bench.deliver();

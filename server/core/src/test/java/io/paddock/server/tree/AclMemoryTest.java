@@ -37,7 +37,7 @@ class AclMemoryTest {
     }
 
     @Test
-    void theyLeaveLessRoomForWhatASnapshotKeeps() {
+    void aclsReduceTheMemoryThatASnapshotMayRetain() {
         for (int i = 0; i < ZNODES; i++) {
             tree.create(path(i), new byte[BYTES], listOf(i), 0, -1, 1 + i, 1);
         }

@@ -17,7 +17,7 @@ class DigesterTest {
 
     @ParameterizedTest(name = "a path of {0} bytes")
     @ValueSource(ints = {2, 35, Digester.JOINED_BYTES_MAX, Digester.JOINED_BYTES_MAX + 1})
-    void itAgreesWithTheDigestInPiecesAtAnyLength(int pathLength) {
+    void theDigestMatchesThePiecewiseDigestAtAnyLength(int pathLength) {
         Random random = new Random(pathLength);
         Path path = Path.of("/" + "p".repeat(pathLength - 1));
         Digester digester = new Digester();

@@ -18,7 +18,7 @@ class OverwriteTest {
     private long zxid;
 
     @Test
-    void anArrayIsUsedAgainUnlessAnImageHasIt() {
+    void anArrayIsReusedUnlessAnImageRefersToIt() {
         int node = create("/a");
         byte[] first = set(node, new byte[] {1});
         assertThat(set(node, new byte[] {2})).isSameAs(first);
@@ -32,7 +32,7 @@ class OverwriteTest {
     }
 
     @Test
-    void dataThatIsLentStaysAsItWasAndLeavesItsZnodeAsItIs() {
+    void lentDataIsNotOverwrittenAndLendingDoesNotChangeTheZnode() {
         int node = create("/a");
         set(node, new byte[] {1});
         Stat before = tree.stat(node);
@@ -55,7 +55,7 @@ class OverwriteTest {
     }
 
     @Test
-    void imagesThatOverlapStayAsTheyWereInWhateverOrderTheyEnd() {
+    void overlappingImagesStayUnchangedInAnyOrderOfClosing() {
         Random random = new Random(19);
         int[] nodes = new int[1_200];
         for (int i = 0; i < nodes.length; i++) {

@@ -33,7 +33,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void itGivesTheSameBytesAndTakesNothingFromTheTreeOrAnotherCapture() {
+    void aReadOnceCaptureGivesTheSameBytesAndAffectsNeitherTheTreeNorOtherCaptures() {
         try (TreeCapture once = tree.capture();
                 TreeCapture other = tree.capture()) {
             readOnce(once, 10 * ALL_BYTES);
@@ -45,7 +45,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void whatIsReplacedCountsOnceAndOnlyUntilItIsWritten() {
+    void replacedDataCountsOnceAndOnlyUntilItIsWritten() {
         try (TreeCapture capture = tree.capture()) {
             readOnce(capture, 10 * ALL_BYTES);
             assertThat(capture.keptBytes()).isZero();
@@ -60,7 +60,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void itEndsBeforeTheHeapIsFull() {
+    void aCaptureAbortsBeforeTheHeapIsFull() {
         try (TreeCapture capture = tree.capture()) {
             readOnce(capture, 3 * ALL_BYTES / 2);
             rewrite(ZNODES / 2, 1);
@@ -70,7 +70,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void oneZnodeOfAnySizeDoesNotEndItButTwoDo() {
+    void aCaptureSurvivesOneReplacedZnodeOfAnySizeButNotTwo() {
         byte[] large = new byte[3 << 20];
         int first = tree.create(Path.of("/first"), large, null, 0, -1, 200, 1);
         int second = tree.create(Path.of("/second"), large, null, 0, -1, 201, 1);
@@ -85,7 +85,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void itsReaderIsToldToHurryLongBeforeThat() {
+    void aCaptureReportsLowMemoryLongBeforeItAborts() {
         try (TreeCapture capture = tree.capture()) {
             readOnce(capture, 3 * ALL_BYTES / 2);
             assertThat(capture.runsShortOfRoom()).isFalse();
@@ -98,7 +98,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void inSuchAHeapItIsFinishedIfItKeepsAhead() {
+    void aCaptureCompletesInASmallHeapIfItStaysAheadOfTheWrites() {
         byte[] before;
         try (TreeCapture capture = tree.capture()) {
             before = bytes(capture, () -> {});
@@ -118,7 +118,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void manyShortZnodesDoNotKeepItFromLettingGoOfTheLongOnes() {
+    void manySmallZnodesDoNotDelayTheReleaseOfLargeOnes() {
         for (int i = 0; i < ALL_BYTES / 900; i++) {
             tree.create(Path.of("/short" + i), null, null, 0, -1, 1_000 + i, 1);
         }
@@ -158,7 +158,7 @@ class ReadOnceTest {
     }
 
     @Test
-    void theTreeKnowsWhatItTakes() {
+    void theTreeTracksItsHeapUsage() {
         rewrite(ZNODES, 1);
         assertThat(tree.heapBytes()).isCloseTo(ALL_BYTES, withinPercentage(2));
         nodes.forEach(n -> tree.delete(n, 1_000));

@@ -22,7 +22,7 @@ class SlabsTest {
     private int nextValue;
 
     @Test
-    void whatRunsEmptyIsGivenBackButForOneChunk() {
+    void emptyChunksAreReleasedExceptForOneSpare() {
         List<Integer> numbers = allocate(20 * CHUNK);
         Collections.shuffle(numbers.subList(1, numbers.size()), new Random(1));
 
@@ -33,7 +33,7 @@ class SlabsTest {
     }
 
     @Test
-    void aQueueThatWasLongComesBackToTheFirstChunks() {
+    void aQueueThatHasShrunkMovesBackToTheFirstChunks() {
         List<Integer> queue = allocate(10 * CHUNK);
         while (queue.size() > 100) {
             free(queue.remove(0));
@@ -48,7 +48,7 @@ class SlabsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void recordsAndTheirImagesStayWholeWhileChunksComeAndGo(long seed) {
+    void recordsAndImagesStayIntactWhileChunksAreAllocatedAndReleased(long seed) {
         Random random = new Random(seed);
         List<Integer> numbers = new ArrayList<>();
         for (int round = 0; round < 60; round++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CountingFilterTest {
 
     @Test
-    void aPlaceIsFreeWhenAllHaveLeftIt() {
+    void aSlotIsFreeWhenAllItsHashesAreRemoved() {
         CountingFilter filter = new CountingFilter(4);
         filter.add(3);
         filter.add(19);
@@ -23,7 +23,7 @@ class CountingFilterTest {
     }
 
     @Test
-    void moreThanAPlaceCanCountAreNotLost() {
+    void aSaturatedCounterLosesNoHash() {
         CountingFilter filter = new CountingFilter(0);
         for (int hash = 0; hash < 1_000; hash++) {
             filter.add(hash);

@@ -64,7 +64,7 @@ class WatchListTest {
     }
 
     @Test
-    void aWatchOfAPathThatOthersWatchTooTakesLittleRoom() {
+    void watchesOfSharedPathsTakeLittleMemory() {
         for (long session = 0; session < 100; session++) {
             watch(session, "/shared/", 1_000);
         }
@@ -72,7 +72,7 @@ class WatchListTest {
     }
 
     @Test
-    void asManyWithPathsOfTheirOwnAreRefusedInThatRoom() {
+    void watchesOfDistinctPathsAreRefusedAboveTheMemoryLimit() {
         for (long session = 0; session < 100; session++) {
             watch(session, "/own/" + session + "/", 1_000);
         }

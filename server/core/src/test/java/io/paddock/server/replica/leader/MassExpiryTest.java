@@ -105,7 +105,7 @@ class MassExpiryTest {
     }
 
     @Test
-    void aPauseBetweenTwoPortionsCostsNobodyASession() {
+    void aServerPauseBetweenTwoPortionsExpiresNoLiveSession() {
         open(Sequencer.PORTION_SESSIONS + 1);
         long alive = bench.open(connection, 3 * TIMEOUT_MS);
         bench.pass(2 * TIMEOUT_MS);

@@ -38,7 +38,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void nobodyElseIsToldOfItsBeginningAndEnd() {
+    void openingAndClosingALocalSessionLogsNoTransaction() {
         long session = bench.open(connection, 5000);
         assertThat(bench.tree.sessions()).isEmpty();
         bench.write(new Asker("end"), session, connection, OpCode.CLOSE_SESSION, null);
@@ -49,7 +49,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void aProcessThatHasStoodStillGivesItItsTimeAgain() {
+    void aServerPauseRestartsTheTimeoutOfALocalSession() {
         long session = bench.open(connection, 5000);
         bench.stall(60_000);
         bench.pass(4000);
@@ -59,7 +59,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void aClockThatIsSetForwardEndsIt() {
+    void advancingTheSessionClockExpiresALocalSession() {
         long session = bench.open(connection, 5000);
         bench.replica.at(bench.nowMs, bench.nowMs + 60_000, bench.wallMs + 60_000);
         bench.replica.onTick();
@@ -79,14 +79,14 @@ class LocalSessionsTest {
     }
 
     @Test
-    void itWrites() {
+    void aLocalSessionCanWrite() {
         long session = bench.open(connection, 5000);
         assertThat(create(bench, session, "/a", CreateMode.PERSISTENT)).isZero();
         assertThat(bench.exists("/a")).isTrue();
     }
 
     @Test
-    void itOwnsNoEphemeral() {
+    void aLocalSessionCannotCreateAnEphemeral() {
         long session = bench.open(connection, 5000);
         assertThat(create(bench, session, "/e", CreateMode.EPHEMERAL))
                 .isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code());
@@ -97,7 +97,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void anEphemeralMakesItKnownToAllWhereThatIsAllowed() {
+    void anEphemeralUpgradesALocalSessionIfUpgradingIsEnabled() {
         ReplicaBench upgrading = bench(SessionScope.LOCAL_UNTIL_EPHEMERAL);
         long session = upgrading.open(connection, 5000);
         ClientRequest ephemeral = ReplicaBench.create("/e", CreateMode.EPHEMERAL);
@@ -111,7 +111,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void itEndsWhenItIsNotHeardAndNotBefore() {
+    void aLocalSessionExpiresAfterItsTimeoutAndNotBefore() {
         long session = bench.open(connection, 5000);
         bench.pass(4000);
         bench.replica.clients().onTouched(session, bench.nowMs);
@@ -124,7 +124,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void itsClientComesBackToTheSameServer() {
+    void aClientResumesALocalSessionOnTheSameServer() {
         long session = bench.open(connection, 5000);
         ClientConnection other = new ClientConnection() {};
         bench.replica.clients().onResumeSession(other, session, 6000);

@@ -35,7 +35,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void whatCameBehindAZxidIsToldInItsOrder() {
+    void changesAfterAZxidAreReturnedInOrder() {
         for (long zxid = 8; zxid < 200; zxid++) {
             add(zxid);
         }
@@ -47,7 +47,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void theOldestGiveWayAndNobodyIsToldHalfATransaction() {
+    void theOldestTransactionsAreEvictedWhole() {
         for (long zxid = 8; zxid < MANY; zxid++) {
             add(zxid);
         }
@@ -63,7 +63,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void aChangeComesBackWithItsParentAndBothLists() {
+    void aChangeKeepsItsParentAndBothAcls() {
         List<Change> changes = List.of(
                 new Change(WatchEventType.NODE_CREATED, Path.of("/a/b"), Acl.OPEN, Path.of("/a"), Acl.READ_ONLY, 8),
                 new Change(WatchEventType.NODE_DATA_CHANGED, Path.of("/a"), Acl.READ_ONLY, null, null, 9),
@@ -76,7 +76,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void longPathsGiveWaySooner() {
+    void changesWithLongPathsAreEvictedSooner() {
         Path path = Path.of("/" + "a".repeat(1_000_000));
         for (long zxid = 8; zxid <= 20; zxid++) {
             recent.add(List.of(new Change(WatchEventType.NODE_DATA_CHANGED, path, Acl.OPEN, null, null, zxid)));
@@ -88,7 +88,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void soDoLongListsUnlessTheyComeAgain() {
+    void changesWithLongAclsAreEvictedSoonerUnlessTheAclsAreShared() {
         List<List<Acl>> shared = List.of(longList(), longList());
         for (long zxid = 8; zxid < 1_000; zxid++) {
             addChange(zxid, shared.get((int) zxid % 2));
@@ -110,7 +110,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void whatWasSeenDoesNotCountAsMissed() {
+    void aChangeThatTheClientHasSeenDoesNotCountAsMissed() {
         add(8);
         add(9);
         List<Path> watched = List.of(Path.of("/a8"));
@@ -119,7 +119,7 @@ class RecentChangesTest {
     }
 
     @Test
-    void changesElsewhereAreNotLookedAt() {
+    void aSearchDoesNotVisitChangesOfUnwatchedPaths() {
         for (long zxid = 8; zxid < 15_000; zxid++) {
             add(zxid);
         }
@@ -133,7 +133,7 @@ class RecentChangesTest {
     /** So many changes that pages which were searched are used again. */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
-    void aSearchShowsAllThatFiresItsWatchesOnceAndInOrder(long seed) {
+    void aSearchReturnsEveryMatchingChangeOnceAndInOrder(long seed) {
         Random random = new Random(seed);
         List<Change> all = new ArrayList<>();
         for (long zxid = 8; zxid < 2 * MANY; zxid++) {

@@ -20,7 +20,7 @@ class DataInFlightTest {
     private final DataInFlight data = new DataInFlight();
 
     @Test
-    void longDataCountsAtItsPathUntilAllWritesOfThatAreAnswered() {
+    void largeDataCountsAtItsPathUntilAllWritesToThePathComplete() {
         SetData longer = new SetData(A, new byte[20_000], -1);
         SetData shorter = new SetData(A, new byte[10_000], -1);
         data.add(longer);
@@ -35,7 +35,7 @@ class DataInFlightTest {
     }
 
     @Test
-    void aSequentialNameMayBeAnyThatEndsWithANumber() {
+    void aSequentialCreateCountsAtPathsThatEndWithASequenceNumber() {
         data.add(new Create(OpCode.CREATE, A, new byte[10_000], Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         assertThat(data.bytesAt(Path.of("/a0000000000"))).isEqualTo(10_000);
         assertThat(data.bytesAt(Path.of("/é/17"))).isZero();

@@ -21,7 +21,7 @@ class HistoryInvariantsTest {
 
     @ParameterizedTest
     @CsvSource({"4, 3, goes back", "5, 2, goes back", "5, 6, was not promised"})
-    void epochsAreComparedWithThoseStillOnTheirWayToDisk(long accepted, long current, String message) {
+    void epochsAreComparedWithThoseThatAreNotYetPersisted(long accepted, long current, String message) {
         history.persistEpochs(5, 3, disk);
         assertStopsBeforeWriting(() -> history.persistEpochs(accepted, current, disk), message);
     }

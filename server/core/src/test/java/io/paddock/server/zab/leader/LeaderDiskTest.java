@@ -29,7 +29,7 @@ class LeaderDiskTest {
     @ParameterizedTest(name = "limit of {0} MB, backlog written in {1} steps")
     @CsvSource({"64, 50, false", "64, 200, true", "4096, 200, false", "4096, 2000, true"})
     @Tag("long")
-    void aDiskThatMovesIsBorneUnlessItWritesTooLittleInTenSeconds(long roomMb, int steps, boolean resigns) {
+    void theLeaderResignsOnlyIfASlowDiskWritesTooLittleInTenSeconds(long roomMb, int steps, boolean resigns) {
         history.allowWaiting(roomMb << 20);
         LeaderDisk disk = new LeaderDisk(Zab.self(1, 3, history), 0);
         payloadBytes = 100_000;
@@ -45,8 +45,7 @@ class LeaderDiskTest {
 
     @ParameterizedTest(name = "tick of {0} ms, pause of {1} ms")
     @CsvSource({"500, 0, 2100", "6000, 0, 6100", "2000, 5000, 6800"})
-    void aDiskThatHoldsWritesBackMayStandStillForTwoSecondsOrATickBesidesPauses(
-            long tickMs, long pauseMs, long resignsAtMs) {
+    void aDiskThatBlocksWritesMayStallForTwoSecondsOrATickExcludingPauses(long tickMs, long pauseMs, long resignsAtMs) {
         history.allowWaiting(1);
         Self self = new Self(1, Zab.self(1, 3, history).configuration(), ZabOptions.of(tickMs, 10, 10), history);
         LeaderDisk disk = new LeaderDisk(self, 0);
@@ -59,7 +58,7 @@ class LeaderDiskTest {
     }
 
     @Test
-    void aBatchMakesRoomHoweverLongTheBacklogIs() {
+    void eachSyncedBatchAdmitsNewWritesHoweverLongTheBacklogIs() {
         history.allowWaiting(64 << 20);
         int backlog = fill();
         history.onLogSynced(history.durable() + 1_000);
@@ -69,7 +68,7 @@ class LeaderDiskTest {
     }
 
     @Test
-    void oneTransactionIsNeverTooLongALag() {
+    void oneTransactionNeverExceedsTheLagLimit() {
         history.allowWaiting(1);
         assertThat(fill()).isEqualTo(1);
         assertThat(history.lag().isTooLong()).isFalse();

@@ -17,7 +17,7 @@ class LookingVotersTest {
     private final LookingVoters lookingVoters = new LookingVoters(fiveVoters(), 0);
 
     @Test
-    void whoHasVotedForAnotherIsCountedOutUnlessItTurnsBackOrComes() {
+    void aVoterForAnotherLeaderIsExcludedUnlessItChangesItsVoteOrJoins() {
         for (long sid = 2; sid <= 6; sid++) {
             lookingVoters.onVote(sid, false, 0);
         }
@@ -31,7 +31,7 @@ class LookingVotersTest {
 
     /** To an appointed leader all are absent: there was no election. */
     @Test
-    void oneLateVoteCountsNobodyElseOut() {
+    void oneLateVoteExcludesNoOtherVoter() {
         lookingVoters.onLookingHeard(2, Set.of(2L, 3L, 4L, 5L), LATE);
         lookingVoters.onVote(2, false, LATE);
         lookingVoters.onTick(2 * LATE);
@@ -39,7 +39,7 @@ class LookingVotersTest {
     }
 
     @Test
-    void whoLooksIsCountedOutTogetherWithWhoIsNotHeard() {
+    void lookingAndUnresponsiveVotersAreExcludedTogether() {
         looks(2, Set.of(5L));
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
         looks(3, Set.of(5L));
@@ -48,14 +48,14 @@ class LookingVotersTest {
     }
 
     @Test
-    void twoOfFiveWhoLookLeaveAQuorum() {
+    void twoLookingVotersOfFiveLeaveAQuorum() {
         looks(2, Set.of());
         looks(3, Set.of());
         assertThat(lookingVoters.leaveNoQuorum(sid -> false)).isFalse();
     }
 
     @Test
-    void whoIsNotHeardIsNoReasonWhileNobodyLooks() {
+    void unresponsiveVotersAreExcludedOnlyWhileAVoterIsLooking() {
         looks(2, Set.of(3L, 4L, 5L));
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isTrue();
         lookingVoters.onCame(2);
@@ -63,27 +63,27 @@ class LookingVotersTest {
     }
 
     @Test
-    void whoHasComeCountsEvenIfItsVoteWasNotHeard() {
+    void aVoterThatHasJoinedCountsEvenIfItsVoteWasNotReceived() {
         looks(2, Set.of(3L, 4L, 5L));
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1 || sid == 3 || sid == 4))
                 .isFalse();
     }
 
     @Test
-    void whoLooksIsHeard() {
+    void aLookingVoterIsNotListedAsUnresponsive() {
         looks(2, Set.of(2L, 3L));
         assertThat(lookingVoters).hasToString("voters [2] are looking for another leader, and [3] do not respond");
     }
 
     @Test
-    void whoLooksRightAfterTheElectionMayBeAboutToCome() {
+    void aVoterThatIsLookingRightAfterTheElectionIsNotExcluded() {
         lookingVoters.onLookingHeard(2, Set.of(3L, 4L, 5L), LATE - 500);
         lookingVoters.onLookingHeard(2, Set.of(3L, 4L, 5L), LATE - 1);
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
     }
 
     @Test
-    void oneLateWordMayBeAnOldOne() {
+    void oneLateNotificationIsNotEnoughBecauseItMayBeStale() {
         lookingVoters.onLookingHeard(2, Set.of(3L, 4L, 5L), LATE);
         lookingVoters.onLookingHeard(2, Set.of(3L, 4L, 5L), LATE + 199);
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
@@ -92,7 +92,7 @@ class LookingVotersTest {
     }
 
     @Test
-    void observersLookForThemselves() {
+    void aLookingObserverIsIgnored() {
         looks(6, Set.of(3L, 4L, 5L));
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
     }

@@ -37,26 +37,26 @@ class QuorumTimeoutTest {
     }
 
     @Test
-    void followersOfApacheElectNobodyBeforeTheSyncLimit() {
+    void withZooKeeperFollowersTheLeaderWaitsForTheSyncLimit() {
         lead(3, false);
         assertThat(msUntilItResigns()).isBetween(10_000L, 12_300L);
     }
 
     @Test
-    void theOtherOfTwoElectsNobody() {
+    void theLeaderOfTwoVotersWaitsForTheSyncLimit() {
         lead(2, true);
         assertThat(msUntilItResigns()).isBetween(10_000L, 12_300L);
     }
 
     @Test
-    void aFollowerThatWasOnlyToldTheEpochIsNoQuorum() {
+    void aFollowerThatHasOnlyReceivedTheEpochDoesNotCountTowardTheQuorum() {
         lead(3, true);
         join(3, true);
         assertThat(msUntilItResigns()).isBetween(2_900L, 3_200L);
     }
 
     @Test
-    void aFollowerWhoseLinkBreaksMayComeBackWhileTheOtherStandsStill() {
+    void theLeaderWaitsForADisconnectedFollowerWhileTheOtherIsPaused() {
         lead(3, true);
         join(3, true);
         receive(3, Zab.ackEpoch(z("1.3"), 1));
@@ -70,7 +70,7 @@ class QuorumTimeoutTest {
     }
 
     @Test
-    void aSessionShorterThanATickIsNotOutwaitedWhenAllLinksBreak() {
+    void theLeaderResignsBeforeAShortSessionExpiresWhenAllConnectionsBreak() {
         sessionTimeoutMs = 1_000;
         keepsConnections = false;
         lead(3, true);

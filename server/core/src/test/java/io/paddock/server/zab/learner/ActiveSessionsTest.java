@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ActiveSessionsTest {
 
     @Test
-    void whatOnePacketCannotHoldGoesFirstWithTheNext() {
+    void sessionsThatDoNotFitIntoOnePacketGoFirstInTheNext() {
         ActiveSessions sessions = new ActiveSessions();
         for (long id = 0; id <= ActiveSessions.TOUCHES_MAX; id++) {
             sessions.heard(id, 4_000);
@@ -22,7 +22,7 @@ class ActiveSessionsTest {
     }
 
     @Test
-    void theLeaderIsToldTheTimeoutWithWhichASessionCameBack() {
+    void theLeaderGetsTheNewTimeoutOfAResumedSession() {
         ActiveSessions told = new ActiveSessions();
         told.resumed(1, 40_000, 4_000);
         told.heard(1, 4_000);
