@@ -20,7 +20,7 @@ class FileSystemLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Invalid argument", "Operation not supported", "Function not implemented"})
-    void aDirectoryThatCannotBeForcedIsLivedWith(String message) {
+    void anUnsupportedDirectoryFsyncIsTolerated(String message) {
         assertThatCode(() -> failing(message).forceDirectory(folder)).doesNotThrowAnyException();
     }
 
@@ -28,18 +28,18 @@ class FileSystemLimitsTest {
     @ValueSource(
             strings = {"Input/output error", "No space left on device", "Disk quota exceeded", "Stale file handle", "?"
             })
-    void aForceThatFailsIsAFailure(String message) {
+    void aFailedDirectoryFsyncIsAnError(String message) {
         assertThatThrownBy(() -> failing(message).forceDirectory(folder)).hasMessage(message);
     }
 
     @Test
-    void aFailureWithoutAMessageIsAFailure() {
+    void aFailureWithoutAMessageIsNotTolerated() {
         assertThatThrownBy(() -> failing(null).forceDirectory(folder)).isInstanceOf(IOException.class);
     }
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
-    void aRealFileSystemThatCannotForceItsDirectoriesIsKnownInTheLanguageOfThisProcess() {
+    void anUnsupportedDirectoryFsyncOfARealFileSystemIsRecognizedInTheCurrentLocale() {
         assertThatCode(() -> new FileDisk().forceDirectory(Path.of("/proc"))).doesNotThrowAnyException();
     }
 

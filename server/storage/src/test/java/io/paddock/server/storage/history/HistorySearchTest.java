@@ -185,7 +185,7 @@ class HistorySearchTest {
     }
 
     @Test
-    void whatIsOlderThanTheLogsComesFromTheSnapshot() throws IOException {
+    void valuesOlderThanTheLogsComeFromTheSnapshot() throws IOException {
         files.add(
                         persistent("/a", "old"),
                         ephemeral("/e"),

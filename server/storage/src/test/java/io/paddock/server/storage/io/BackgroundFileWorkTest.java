@@ -15,7 +15,7 @@ class BackgroundFileWorkTest {
     private final List<Long> bounds = new CopyOnWriteArrayList<>();
 
     @Test
-    void stepsFollowEachOtherWithoutAGapAndKeepNobodyWaiting() throws IOException {
+    void stepsCoverConsecutiveRangesAndDoNotBlockTheCaller() throws IOException {
         CompletableFuture<Void> disk = new CompletableFuture<>();
         BackgroundFileWork work = new BackgroundFileWork((from, to) -> {
             disk.join();

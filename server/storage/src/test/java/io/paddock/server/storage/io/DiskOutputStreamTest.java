@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class DiskOutputStreamTest {
     @Test
-    void eachPieceIsForcedHoweverTheBytesCome() throws IOException {
+    void eachPieceIsFsyncedRegardlessOfWriteSizes() throws IOException {
         SimDisk disk = Records.disk();
         Path path = Records.LOGS.resolve("pieces");
         byte[] bytes = new byte[350];

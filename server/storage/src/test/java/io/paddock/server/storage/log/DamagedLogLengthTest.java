@@ -55,7 +55,7 @@ class DamagedLogLengthTest {
     }
 
     @Test
-    void aLongRecordOfALogIsJudgedWithoutBeingHeld() throws Exception {
+    void aHugeRecordIsCheckedWithoutLoadingItIntoMemory() throws Exception {
         byte[] start = new WireOutput(64)
                 .int32(LogFormat.MAGIC)
                 .int32(2)

@@ -23,7 +23,7 @@ class FixtureLogsTest {
 
     @ParameterizedTest
     @MethodSource("logs")
-    void aLogHasTheRecordsAndTheEndThatTheManifestTells(Named named) throws IOException {
+    void aLogHasTheRecordsAndTheEndThatTheManifestLists(Named named) throws IOException {
         LogFile log = new LogFile(named.path(), 0);
         try (LogFileReader reader = new LogFileReader(DISK, log, Records.ANY_LENGTH)) {
             int records = 0;

@@ -34,14 +34,14 @@ class FsyncMarkTest {
     }
 
     @Test
-    void aDamagedMarkVouchesForNothing() throws IOException {
+    void aCorruptMarkIsIgnored() throws IOException {
         log.close();
         disk.flip(LOGS.resolve(FsyncMark.NAME), 2 * Long.BYTES - 1, 1);
         assertThat(bytesOfRepair()).isGreaterThan((long) RECORDS * RECORD_BYTES);
     }
 
     @Test
-    void itDoesNotVouchForAnotherLogOfThatName() throws IOException {
+    void theMarkDoesNotApplyToAnotherLogWithTheSameName() throws IOException {
         log.close();
         disk.flip(FIRST, LogFormat.HEADER_BYTES + Long.BYTES - 1, 1);
         assertThat(FsyncMark.read(disk, FIRST).bytes())

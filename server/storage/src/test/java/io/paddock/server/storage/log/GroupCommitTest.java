@@ -12,7 +12,7 @@ class GroupCommitTest {
     private long nowNanos = -12_345;
 
     @Test
-    void aBatchWaitsForAsManyAsWereAnsweredButNotForThoseThatWereThereBefore() {
+    void aBatchWaitsForAsManyNewWritesAsTheLastFsyncAcknowledged() {
         force(25, FORCE_NANOS);
         force(25, FORCE_NANOS);
         groupCommit.onAppended(25, 0, nowNanos - 1);
@@ -25,7 +25,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void withNobodyWaitingTheTimeCountsFromTheFirstThatComesBackSoon() {
+    void withAnEmptyQueueTheWaitStartsAtTheFirstPromptWrite() {
         force(25, FORCE_NANOS);
         force(25, FORCE_NANOS);
         groupCommit.onAppended(1, 0, nowNanos + FORCE_NANOS / 4);
@@ -34,7 +34,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void whoComesLongAfterTheLastForceDoesNotWait() {
+    void aWriteLongAfterTheLastFsyncDoesNotWait() {
         force(25, FORCE_NANOS);
         force(25, FORCE_NANOS);
         groupCommit.onAppended(1, 0, nowNanos + FORCE_NANOS / 2);
@@ -50,7 +50,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void neitherAQuickDiskNorOneStallOfItMakesAnybodyWait() {
+    void aFastDiskCausesNoWaitEvenAfterOneStall() {
         for (long tookNanos : new long[] {200_000, GroupCommit.SLOW_FSYNC_NANOS - 1, 500 * FORCE_NANOS, 200_000}) {
             force(50, tookNanos);
             assertThat(waitsWith(1)).isFalse();
@@ -83,14 +83,14 @@ class GroupCommitTest {
     }
 
     @Test
-    void aDiskThatHangsAddsLittle() {
+    void theWaitIsCappedOnAVerySlowDisk() {
         force(50, 500 * FORCE_NANOS);
         force(50, 500 * FORCE_NANOS);
         assertThat(groupCommit.nanosLeft(nowNanos)).isEqualTo(GroupCommit.WAIT_NANOS_MAX);
     }
 
     @Test
-    void clientsThatComeAtTheirOwnPaceAreSeldomWaitedForUntilOthersCome() {
+    void waitingBacksOffWhileItGainsLittleAndResumesWhenItHelps() {
         int waits = 0;
         for (int i = 0; i < 20 * GroupCommit.BACKOFF_BATCHES_MAX; i++) {
             waits += waitsWith(30) ? 1 : 0;

@@ -28,7 +28,7 @@ class TxnLogLargeBatchTest {
     /** The power fails before each of the three writes of a batch, or before its fsync. */
     @ParameterizedTest
     @EnumSource(SimDisk.Loss.class)
-    void aLossOfPowerWithinABatchLosesNothingAcknowledged(SimDisk.Loss loss) throws Exception {
+    void aPowerFailureWithinABatchLosesNothingAcknowledged(SimDisk.Loss loss) throws Exception {
         for (int changes = 0; changes < 12; changes++) {
             SimDisk failing = directDisk(changes);
             TxnLog log = fastLog(failing, LOGS, TxnLogOptions.DEFAULTS);
@@ -46,7 +46,7 @@ class TxnLogLargeBatchTest {
     }
 
     @Test
-    void allThatWasForcedOutlastsALossOfPower() throws Exception {
+    void allFsyncedRecordsSurviveAPowerFailure() throws Exception {
         long last = writeRisingAndFalling(disk, LOGS, TxnLogOptions.DEFAULTS);
         disk.crash();
 
@@ -57,7 +57,7 @@ class TxnLogLargeBatchTest {
     /** Batches of any length, in files with and without a limit; a new log continues after the crash. */
     @Test
     @Tag("long")
-    void whatALogCallsForcedOutlastsEveryEnd() throws Exception {
+    void recordsReportedAsFsyncedSurviveRandomCrashes() throws Exception {
         for (int seed = 0; seed < 40; seed++) {
             Random random = new Random(seed);
             SimDisk failing = seed % 3 == 0 ? Records.disk() : directDisk(seed);

@@ -19,7 +19,7 @@ class DirectoryLockTest {
     private Path folder;
 
     @Test
-    void aFileSystemWithoutLocksIsLivedWith() throws IOException {
+    void aFileSystemWithoutLocksIsTolerated() throws IOException {
         DataDirs directories = new DataDirs(folder, folder);
         for (int start = 0; start < 2; start++) {
             try (DirectoryLock lock = DirectoryLock.acquire(directories, file -> {
@@ -56,7 +56,7 @@ class DirectoryLockTest {
     }
 
     @Test
-    void aLockThatAnotherProcessHasStillKeepsThisOneOut() {
+    void aLockHeldByAnotherProcessRefusesTheStart() {
         assertThatThrownBy(() -> DirectoryLock.acquire(new DataDirs(folder, folder), file -> false))
                 .isInstanceOf(UnusableDirectory.class)
                 .hasMessageContaining("is in use by another server");

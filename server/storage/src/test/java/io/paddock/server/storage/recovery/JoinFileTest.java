@@ -33,7 +33,7 @@ class JoinFileTest {
     }
 
     @Test
-    void aCorruptFileNamesARecoveryOrTheCure() throws IOException {
+    void aCorruptFileStillNamesARecoveryOrFailsWithAdvice() throws IOException {
         Random random = new Random(1);
         Path path = Records.LOGS.resolve(JoinFile.NAME);
         for (int i = 0; i < 1_000; i++) {

@@ -56,7 +56,7 @@ class LongLogRecoveryTest {
 
     @ParameterizedTest
     @CsvSource({"0,100", "1,99", "150000,98"})
-    void whatWasSeenOnceOutlastsALossOfPower(int tornBytes, long whole) throws IOException {
+    void recoveredRecordsSurviveALaterPowerFailure(int tornBytes, long whole) throws IOException {
         try (DiskFile file = disk.edit(LOG)) {
             file.truncate(file.size() - tornBytes);
         }
@@ -67,13 +67,13 @@ class LongLogRecoveryTest {
     }
 
     @Test
-    void aForceThatFailsBehindTheReaderEndsTheStart() {
+    void aFailedBackgroundFsyncFailsTheStart() {
         disk.failForceAfter(0);
         assertThatThrownBy(this::recover).isInstanceOf(IOException.class).hasMessage("Input/output error");
     }
 
     @Test
-    void damageNearTheEndEndsTheStartAndCutsNothing() throws IOException {
+    void corruptionNearTheEndFailsTheStartAndTruncatesNothing() throws IOException {
         recover(); // Now the log is durable.
         long size = disk.size(LOG);
         try (DiskFile file = disk.edit(LOG)) {
@@ -86,7 +86,7 @@ class LongLogRecoveryTest {
     }
 
     @Test
-    void ofTwoFaultsThatAreNearEachOtherTheFirstIsNamed() throws IOException {
+    void theFirstOfTwoNearbyFaultsIsReported() throws IOException {
         try (DiskFile file = disk.edit(LOG)) {
             file.write(file.size(), Records.frame(Records.of(RECORDS + 1, 40)));
             file.write(file.size(), Records.frame(Records.of(RECORDS + 9, 40)));

@@ -24,7 +24,7 @@ class OriginTest {
     }
 
     @Test
-    void aDirectoryThatThisServerHasBegunStaysItsOwn() throws IOException {
+    void aDirectoryThatPaddockCreatedStaysMarkedAsItsOwn() throws IOException {
         assertThat(startWritingLogs(1, 0x1f)).isTrue();
         file("snapshot.1e");
         file("log.bak");
@@ -44,7 +44,7 @@ class OriginTest {
     }
 
     @Test
-    void aNewerLogThanOursShowsThatAnotherServerWasHereMeanwhile() throws IOException {
+    void anUnknownNewerLogMarksTheDirectoryAsShared() throws IOException {
         assertThat(startWritingLogs(1, 9)).isTrue();
         file("log.c");
         assertThat(startWritingLogs(0x10)).isFalse();
@@ -52,7 +52,7 @@ class OriginTest {
     }
 
     @Test
-    void afterAnOlderStateWasRestoredTheLogBegunLastCounts() throws IOException {
+    void afterARestoreOfAnOlderStateTheMostRecentlyCreatedLogCounts() throws IOException {
         assertThat(startWritingLogs(1, 0x10)).isTrue();
         Files.delete(files.resolve("log.10"));
         assertThat(startWritingLogs(5)).isTrue();
@@ -62,7 +62,7 @@ class OriginTest {
     }
 
     @Test
-    void aCopyWithoutItsLockFileIsTakenForAnotherServers() throws IOException {
+    void aCopyWithoutItsLockFileCountsAsShared() throws IOException {
         assertThat(startWritingLogs(1)).isTrue();
         Files.delete(files.resolve(DirectoryLock.NAME));
         assertThat(startWritingLogs()).isFalse();
@@ -81,7 +81,7 @@ class OriginTest {
 
     /** Former releases wrote nothing but the number of their process. */
     @Test
-    void aDirectoryOfAFormerReleaseIsOursUnlessALogIsAllocatedAsOthersDo() throws IOException {
+    void aDirectoryOfAnEarlierReleaseIsSharedOnlyIfALogHasZooKeepersPreallocation() throws IOException {
         file("snapshot.0");
         allocate("log.1", 1 << 20);
         Files.writeString(files.resolve(DirectoryLock.NAME), "4711");

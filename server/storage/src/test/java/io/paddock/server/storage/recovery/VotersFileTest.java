@@ -43,7 +43,7 @@ class VotersFileTest {
     }
 
     @Test
-    void theEndDeletesAllRecordsAndOutranksOneThatReturns() throws IOException {
+    void theEndMarkerDeletesAllRecordsAndOverridesOneThatReappears() throws IOException {
         new VotersFile(disk, Records.LOGS, 75).write(RecordedVoters.ended(75));
         new VotersFile(disk, Records.LOGS, 76).write(new RecordedVoters(76, VOTERS.lists()));
         file.write(VOTERS);
@@ -67,7 +67,7 @@ class VotersFileTest {
     }
 
     @Test
-    void aCorruptFileHasVotersOrNamesTheCure() throws IOException {
+    void aCorruptFileStillHasVotersOrFailsWithAdvice() throws IOException {
         Random random = new Random(1);
         Path path = Records.LOGS.resolve(VotersFile.PREFIX + 77);
         for (int i = 0; i < 1_000; i++) {

@@ -18,7 +18,7 @@ class GzipStoredBlocksTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     @Tag("long")
-    void whatIsWrittenInAHurryIsOnlyStoredAndAllOfItIsGzip(long seed) throws IOException {
+    void urgentBlocksAreStoredUncompressedAndTheFileIsValidGzip(long seed) throws IOException {
         Random random = new Random(seed);
         byte[] content = new byte[3_000_000];
         for (int i = 0; i < content.length; i++) {

@@ -50,7 +50,7 @@ class LaterAclsTest {
     }
 
     @Test
-    void nobodyMayUseThemUntilTheirTransactionsHaveCome() throws IOException {
+    void aZnodeWithAnUnknownAclDeniesAccessUntilItsTransactionIsReplayed() throws IOException {
         add("/created", 6, ZXID + 1, 0);
         add("/old", ID_IN_TABLE, 1, 0);
         add("/set", 6, 2, 1);
@@ -75,7 +75,7 @@ class LaterAclsTest {
 
     @ParameterizedTest(name = "ACL {0}, created by {1}, aversion {2}")
     @CsvSource({"6, 10, 0", "4, 11, 1", "0, 11, 1", "-2, 11, 1"})
-    void whatNoLaterTransactionCanExplainIsDamageInAFile(long id, long czxid, int aversion) {
+    void aMissingAclThatNoLaterTransactionExplainsIsCorruptionInAFile(long id, long czxid, int aversion) {
         add("/created", 6, ZXID + 1, 0);
         add("/damaged", id, czxid, aversion);
         assertThatThrownBy(this::readAsFile)
@@ -83,14 +83,14 @@ class LaterAclsTest {
     }
 
     @Test
-    void theFirstListOfTheConfigurationIsALaterOneToo() throws IOException {
+    void theInitialAclOfTheConfigZnodeMayBeMissingFromTheTable() throws IOException {
         add("/zookeeper", -1, 0, 0);
         add("/zookeeper/config", 6, 0, 0);
         assertThat(UnknownAcl.findUser(readAsFile())).isEqualTo(Path.of("/zookeeper/config"));
     }
 
     @Test
-    void whatALeaderHasLostIsTakenAndNotSavedAsItCame() throws IOException {
+    void aLeadersSnapshotWithAMissingAclIsAcceptedButItsDraftIsDiscarded() throws IOException {
         add("/set", 4, 2, 1);
         SimDisk disk = Records.disk();
         ReceivedSnapshot received = SnapshotIntake.drafting(disk, Records.LOGS, SnapshotOptions.DEFAULTS)
@@ -101,7 +101,7 @@ class LaterAclsTest {
     }
 
     @Test
-    void aSnapshotThatIsGivenWithoutALogIsRefusedUnlessThatIsAccepted() throws IOException {
+    void aSuppliedSnapshotWithAMissingAclIsRefusedUnlessAnOptionAllowsIt() throws IOException {
         add("/set", 6, 2, 1);
         SimDisk disk = new SimDisk(1);
         java.nio.file.Path directory = java.nio.file.Path.of("/given");

@@ -28,7 +28,7 @@ class RenamedCopyTest {
     private final SimDisk disk = Records.disk();
 
     @Test
-    void aStateIsNotTheNewestBecauseItsNameIsADate() throws IOException {
+    void aCopyNamedByDateIsNotTakenForTheNewestSnapshot() throws IOException {
         snapshot(5, Compression.NONE);
         snapshot(7, Compression.GZ);
         snapshot(9, Compression.NONE);
@@ -54,7 +54,7 @@ class RenamedCopyTest {
     }
 
     @Test
-    void copiesNeitherGoNorCountWhenOldFilesAreRemoved() throws IOException {
+    void aPurgeNeitherDeletesNorCountsCopies() throws IOException {
         long epoch = 0x100000000L;
         for (int i = 1; i <= 4; i++) {
             snapshot(epoch + 10L * i, Compression.NONE);
@@ -75,7 +75,7 @@ class RenamedCopyTest {
     }
 
     @Test
-    void packedCopiesStayWhenOldFilesAreRemoved() throws IOException {
+    void aPurgeKeepsCompressedCopies() throws IOException {
         snapshot(7, Compression.GZ);
         snapshot(0x100000001L, Compression.SNAPPY);
         for (int i = 2; i <= 5; i++) {
@@ -91,7 +91,7 @@ class RenamedCopyTest {
     }
 
     @Test
-    void packedCopiesStayWhenALeaderCutsOrReplacesTheHistory() throws IOException {
+    void compressedCopiesStayWhenALeaderTruncatesOrReplacesTheHistory() throws IOException {
         snapshot(5, Compression.GZ);
         snapshot(7, Compression.GZ);
         copy("snapshot.7.gz", "snapshot.20261222.gz");
@@ -107,7 +107,7 @@ class RenamedCopyTest {
     }
 
     @Test
-    void aFolderIsNoFile() throws IOException {
+    void aDirectoryNamedLikeASnapshotOrLogIsIgnored() throws IOException {
         snapshot(5, Compression.NONE);
         disk.createDirectories(FILES.resolve("snapshot.20261221"));
         disk.createDirectories(FILES.resolve("log.20261221"));
@@ -115,7 +115,7 @@ class RenamedCopyTest {
     }
 
     @Test
-    void aCopyAloneIsRefusedWithTheNameThatItHad() throws IOException {
+    void aCopyAsTheOnlySnapshotIsRefusedWithItsOriginalName() throws IOException {
         snapshot(5, Compression.NONE);
         disk.rename(FILES.resolve("snapshot.5"), FILES.resolve("snapshot.20261221"));
         assertThatThrownBy(this::recover)

@@ -28,7 +28,7 @@ class SnappyTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void eachReadsWhatTheOtherHasWritten(long seed) throws IOException {
+    void paddockAndTheSnappyLibraryReadEachOthersOutput(long seed) throws IOException {
         Random random = new Random(seed);
         byte[] data = repetitive(random, random.nextInt(1 << (1 + random.nextInt(19))));
         ByteArrayOutputStream ours = new ByteArrayOutputStream();
@@ -49,7 +49,7 @@ class SnappyTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aDamagedBlockIsRefusedOrReadAsTheOtherReadsIt(long seed) throws IOException {
+    void aCorruptBlockIsRefusedOrReadAsTheSnappyLibraryReadsIt(long seed) throws IOException {
         Random random = new Random(seed);
         byte[] whole = Snappy.compress(repetitive(random, 1 + random.nextInt(400)));
         for (int i = 0; i < 300; i++) {
@@ -74,7 +74,7 @@ class SnappyTest {
     }
 
     @Test
-    void whatPacksWorstHasRoom() throws IOException {
+    void worstCaseInputFitsTheOutputBuffer() throws IOException {
         byte[] block = new byte[SnappyFraming.BLOCK_BYTES + SnappyDecompressor.SLACK_BYTES];
         for (int period = 60; period < 72; period++) {
             new Random(period).nextBytes(block);

@@ -188,7 +188,7 @@ class SnapshotCostTest {
     }
 
     @Test
-    void aLeadersSnapshotMakesAnOwedOneNeedless() {
+    void aSnapshotFromTheLeaderCancelsAPendingSnapshot() {
         Server server = new Server(LARGE_TREE).recover(LARGE_TREE / 3);
         server.schedule.onReplaced();
 

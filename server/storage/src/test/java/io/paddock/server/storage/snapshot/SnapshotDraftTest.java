@@ -41,7 +41,8 @@ class SnapshotDraftTest {
 
     @ParameterizedTest
     @CsvSource({"0,true,true", "3,true,false", "3,false,false", MANY + ",true,true"})
-    void aDraftIsTheFileAndNothingIsWrittenAgain(int znodes, boolean digest, boolean lastZxid) throws IOException {
+    void aDraftBecomesTheSnapshotFileWithoutASecondWrite(int znodes, boolean digest, boolean lastZxid)
+            throws IOException {
         options = new SnapshotOptions(Compression.NONE, digest, lastZxid);
         byte[] stream = stream(znodes);
         ReceivedSnapshot received = receive(Arrays.copyOf(stream, stream.length + 20));
@@ -54,7 +55,7 @@ class SnapshotDraftTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aDraftOfWhichAnyForceFailedIsNotUsed(int goodForces) throws IOException {
+    void aDraftIsNotUsedAfterAnyFailedFsync(int goodForces) throws IOException {
         disk.failForceAfter(goodForces);
         ReceivedSnapshot received = receive(stream(MANY));
         assertThat(received.draft().get()).isNull();
@@ -64,7 +65,7 @@ class SnapshotDraftTest {
     @ParameterizedTest
     @CsvSource({"3,true", MANY + ",true", "350,false"})
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aDiskThatHangsDoesNotKeepTheTreeFromComing(int znodes, boolean drafted) throws IOException {
+    void aHangingDiskDoesNotBlockTheTransfer(int znodes, boolean drafted) throws IOException {
         CompletableFuture<Void> goesOn = new CompletableFuture<>();
         ReceivedSnapshot received = receive(stream(znodes), SharedDisk.of(disk, goesOn::join));
         goesOn.complete(null);
@@ -73,7 +74,7 @@ class SnapshotDraftTest {
     }
 
     @Test
-    void aDraftGivesTheRoomOfAFullDiskBack() throws IOException {
+    void aDraftIsDeletedWhenTheDiskIsFull() throws IOException {
         disk.capacity(150_000);
         ReceivedSnapshot received = receive(stream(3));
         assertThat(disk.list(Records.LOGS)).isEmpty();
@@ -82,7 +83,7 @@ class SnapshotDraftTest {
     }
 
     @Test
-    void aLaterDraftTakesThePlaceOfOneThatWasLeft() throws IOException {
+    void aNewDraftReplacesALeftoverDraft() throws IOException {
         byte[] stream = stream(3);
         ReceivedSnapshot first = receive(stream);
         ReceivedSnapshot second = receive(stream);
@@ -92,7 +93,7 @@ class SnapshotDraftTest {
     }
 
     @Test
-    void aStreamThatBreaksOffLeavesNothing() throws IOException {
+    void aTruncatedStreamLeavesNoFile() throws IOException {
         byte[] stream = stream(MANY);
         assertThatThrownBy(() -> receive(Arrays.copyOf(stream, stream.length - 1)))
                 .isInstanceOf(DamagedSnapshot.class);
@@ -100,7 +101,7 @@ class SnapshotDraftTest {
     }
 
     @Test
-    void aPackedSnapshotHasNoDraft() throws IOException {
+    void aCompressedSnapshotHasNoDraft() throws IOException {
         options = new SnapshotOptions(Compression.of("gz"), true, true);
         ReceivedSnapshot received = receive(stream(3));
         assertThat(received.draft().get()).isNull();

@@ -45,7 +45,7 @@ class SnapshotScheduleTest {
             agreed records=100 failed lost leads agreed | 2 | 0
             agreed records=100 failed ms=0 records=100 saved ms=10000 | 2 | 0
             """)
-    void aSnapshotIsTakenWhenItIsDueAndWhatIsShownWasAgreedUpon(String events, int snapshots, int skipped) {
+    void aDueSnapshotIsTakenOnlyOfCommittedState(String events, int snapshots, int skipped) {
         try (LogLines log = new LogLines(SnapshotSchedule.class)) {
             for (String event : events.split(" ", -1)) {
                 happens(event);
@@ -89,7 +89,7 @@ class SnapshotScheduleTest {
         "agreed records=100, true",
         "agreed records=100 records=1, true"
     })
-    void aSnapshotHasTimeWhileThereAreWritesAndNothingWaitsForIt(String events, boolean hasTime) {
+    void aSnapshotIsThrottledWhileThereAreWritesAndNothingWaitsForIt(String events, boolean hasTime) {
         for (String event : events.split(" ", -1)) {
             happens(event);
         }

@@ -56,7 +56,7 @@ class LogDiffTest {
             1,2 200000001                     | 2-3 200000001-200000001 | lacks transaction 0x3
             1,2 300000001                     | 2-2 200000001-200000001 | lacks transaction 0x200000001
             """)
-    void exactlyWhatIsLackingIsSentOrNothing(String files, String spans, String expected) throws IOException {
+    void exactlyTheMissingTransactionsAreSentOrNone(String files, String spans, String expected) throws IOException {
         for (String file : files.split(" ", -1)) {
             Records.write(disk, Records.small(), zxids(file, ","));
         }
@@ -75,7 +75,7 @@ class LogDiffTest {
     }
 
     @Test
-    void whatIsNotOnDiskYetFollowsFromMemory() throws IOException {
+    void transactionsThatAreNotYetOnDiskAreSentFromMemory() throws IOException {
         Records.write(disk, Records.small(), 1, 2, 3);
         MissingTxnRange lack = new MissingTxnRange(
                 List.of(new MissingTxnRange.Span(2, 3)), List.of(Proposal.toBeSent(Records.of(4, 40))));
@@ -84,7 +84,7 @@ class LogDiffTest {
     }
 
     @Test
-    void eachLimitHoldsByItself() throws IOException {
+    void eachLimitAppliesIndependently() throws IOException {
         Records.write(disk, Records.small(), 1, 2, 3);
         long sentBytes = 2L * (PAYLOAD_BYTES + 40);
         long heapBytes = 2L * (PAYLOAD_BYTES + 320);
@@ -115,7 +115,7 @@ class LogDiffTest {
     }
 
     @Test
-    void soDoesAnAclButNotTheDataBeforeIt() throws IOException {
+    void aclsCountExtraTowardTheLearnersHeapButDataDoesNot() throws IOException {
         List<Acl> acl = Collections.nCopies(500, new Acl(Acl.ALL, new AuthId("ip", "10.0.0.1")));
         List<Txn> txns = List.of(
                 new Txn.Create(OpCode.CREATE, Path.of("/a"), new byte[10_000], Acl.OPEN, false, 1, 0),
@@ -141,7 +141,7 @@ class LogDiffTest {
     }
 
     @Test
-    void noDamagedByteIsSent() throws IOException {
+    void noCorruptByteIsSent() throws IOException {
         Records.write(disk, Records.small(), 1, 2);
         Records.write(disk, Records.small(), 3);
         int record = LogFormat.FRAME_BYTES + PAYLOAD_BYTES;
@@ -153,7 +153,7 @@ class LogDiffTest {
     }
 
     @Test
-    void aFileThatIsPurgedMeanwhileEndsItWithoutAHole() throws IOException {
+    void aConcurrentPurgeAbortsTheDiffWithoutAGap() throws IOException {
         Records.write(disk, Records.small(), 1, 2);
         Records.write(disk, Records.small(), 3);
         Records.write(disk, Records.small(), 4);
@@ -182,7 +182,7 @@ class LogDiffTest {
     }
 
     @Test
-    void noPartIsSentIfTheWholeLackCostsMoreThanASnapshot() throws IOException {
+    void noPartIsSentIfTheWholeDiffCostsMoreThanASnapshot() throws IOException {
         Records.write(disk, Records.small(), 1, 2, 3);
         Records.write(disk, Records.small(), 4, 5);
         long bytes = disk.size(LOGS.resolve("log.1")) + disk.size(LOGS.resolve("log.4")) - LogFormat.HEADER_BYTES;

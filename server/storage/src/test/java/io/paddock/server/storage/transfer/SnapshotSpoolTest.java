@@ -44,7 +44,7 @@ class SnapshotSpoolTest {
     }
 
     @Test
-    void theTreeIsMadeWhenItIsAskedForAndTheFileGoes() throws IOException {
+    void theTreeIsLoadedOnDemandAndTheFileIsDeleted() throws IOException {
         InputStream in = new ByteArrayInputStream(stream);
         ReceivedSnapshot received = receive(in);
         assertThat(received.tree()).isNull();
@@ -80,7 +80,7 @@ class SnapshotSpoolTest {
     }
 
     @Test
-    void oneThatNobodyLoadedGoesAtTheNextStart() throws IOException {
+    void aSpoolFileThatWasNeverLoadedIsDeletedAtTheNextStart() throws IOException {
         receive(new ByteArrayInputStream(stream));
         assertThat(disk.list(DIRECTORY)).hasSize(1);
 
