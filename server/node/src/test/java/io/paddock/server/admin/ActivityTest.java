@@ -32,7 +32,7 @@ class ActivityTest {
     }
 
     @Test
-    void clientsAreAddedUpByAddressAndOrderedByWhatIsAskedFor() {
+    void clientsAreGroupedByAddressAndSortedByTheRequestedMeasure() {
         add(Measure.REQUESTS, 30, 1, "/a");
         add(Measure.REQUESTS, 30, 1, "/b");
         add(Measure.REQUESTS, 40, 2, null);
@@ -48,7 +48,7 @@ class ActivityTest {
     }
 
     @Test
-    void manyPathsWithLittleEachStandTogetherUnderTheirParent() {
+    void manyRarelyUsedPathsAreGroupedUnderTheirParent() {
         for (int i = 0; i < 100; i++) {
             add(Measure.REQUESTS, 1, 1, "/users/u" + i + "/profile");
         }
@@ -59,7 +59,7 @@ class ActivityTest {
     }
 
     @Test
-    void nothingIsSaidWhereNothingWasAsked() {
+    void theReportIsEmptyWithoutRequests() {
         assertThat(activity().paths(Measure.TIME, 9)).isEmpty();
         assertThat(activity().clients(Measure.TIME, 9)).isEmpty();
     }

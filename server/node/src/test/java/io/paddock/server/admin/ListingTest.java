@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ListingTest {
 
     @Test
-    void thePiecesOfALongListAreShortAndTogetherAllOfIt() {
+    void aLongListIsSplitIntoShortPiecesWithoutLoss() {
         Map<Long, List<String>> watches =
                 new TreeMap<>(Map.of(1L, Collections.nCopies(100_000, "/a"), 2L, List.of(), 255L, List.of("/b")));
         List<String> pieces = new ArrayList<>();

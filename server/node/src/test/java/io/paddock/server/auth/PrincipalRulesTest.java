@@ -32,12 +32,12 @@ class PrincipalRulesTest {
             bob@AWAY           | RULE:[1:$1@$0]                           | bob@AWAY
             a@b@c              | DEFAULT                                  | a@b@c
             """)
-    void theFirstRuleThatFitsShortensTheName(String principal, String text, String id) {
+    void theFirstMatchingRuleShortensTheName(String principal, String text, String id) {
         assertThat(rules(text, false, false).idOf(principal)).isEqualTo(id);
     }
 
     @Test
-    void hostAndRealmStayUnlessTheyAreTakenOff() {
+    void hostAndRealmStayUnlessTheirRemovalIsConfigured() {
         assertThat(rules("DEFAULT", true, true).idOf("zk/h1@HOME")).isEqualTo("zk/h1@HOME");
         assertThat(rules("DEFAULT", false, true).idOf("zk/h1@HOME")).isEqualTo("zk@HOME");
         assertThat(rules("DEFAULT", true, false).idOf("zk/h1@HOME")).isEqualTo("zk/h1");
@@ -47,7 +47,7 @@ class PrincipalRulesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DEFALT", "RULE:", "RULE:[x:$1]", "RULE:[1:$2]", "RULE:[1:$]", "RULE:[1:$1](()", "DEFAULT !"})
-    void whatIsNoRuleIsNamed(String text) {
+    void anInvalidRuleIsQuotedInTheError(String text) {
         assertThatThrownBy(() -> rules(text, true, true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'");

@@ -27,7 +27,7 @@ class SaslExchangeTest {
     /** Java's own mechanism answers these with exceptions that are none of SASL, and event loops take such for defects. */
     @ParameterizedTest
     @ValueSource(strings = {"username=\"\"", "username=\"bob\",maxbuf=x", "username=\"bob\",nc=x", ",,=,\"", "\0"})
-    void nonsenseIsALoginThatFails(String beginning) throws Exception {
+    void aMalformedResponseFailsAuthentication(String beginning) throws Exception {
         SaslExchange exchange = begun();
         Matcher nonce = NONCE.matcher(new String(exchange.answer(new byte[0]), StandardCharsets.UTF_8));
         assertThat(nonce.find()).isTrue();
@@ -40,7 +40,7 @@ class SaslExchangeTest {
     }
 
     @Test
-    void whoHasFailedHasToBeginAgain() throws Exception {
+    void aFailedExchangeCannotBeContinued() throws Exception {
         SaslExchange exchange = begun();
         exchange.answer(new byte[0]);
         assertThatThrownBy(() -> exchange.answer(new byte[0])).isInstanceOf(SaslException.class);

@@ -14,7 +14,7 @@ class LongFramesTest {
     private static final int READ_BYTES = 64 << 10;
 
     @Test
-    void aBufferGrowsOnceWhenAnEighthHasComeAndKeepsWhatItHas() {
+    void aBufferGrowsOnceAfterAnEighthOfTheFrameAndKeepsItsContent() {
         ByteBuf buffer = Unpooled.buffer().writeInt(1).writeInt(2).skipBytes(Integer.BYTES);
         Set<Integer> laterCapacities = new HashSet<>();
         while (buffer.readableBytes() < FRAME_BYTES) {
@@ -31,7 +31,7 @@ class LongFramesTest {
     }
 
     @Test
-    void oneThatIsSharedOrCannotGrowIsLeftAlone() {
+    void aSharedOrFixedSizeBufferIsNotResized() {
         ByteBuf shared =
                 Unpooled.buffer(FRAME_BYTES / 4).writeZero(FRAME_BYTES / 4).retain();
         ByteBuf fixed = Unpooled.wrappedBuffer(new byte[FRAME_BYTES / 4]);

@@ -42,7 +42,7 @@ class AcceptBurstTest {
     private int accepted;
 
     @Test
-    void thoseThatCameWhileTheLoopWasBusyDoNotWaitForATurnEach() throws Exception {
+    void oneEventLoopIterationAcceptsManyQueuedConnections() throws Exception {
         InetSocketAddress address = bindAndKeepBusy();
         while (clients.size() < CLIENTS) {
             clients.add(new Socket(address.getAddress(), address.getPort()));
@@ -54,7 +54,7 @@ class AcceptBurstTest {
     }
 
     @Test
-    void thoseThatAreGoneAlreadyKeepNobodyOut() throws Exception {
+    void queuedConnectionsThatAreAlreadyClosedDoNotBlockANewClient() throws Exception {
         port.tune(60, 1_000, shard -> {});
         InetSocketAddress address = bindAndKeepBusy();
         for (int i = 0; i < CLIENTS; i++) {

@@ -17,7 +17,7 @@ class DeadConnectionsTest {
 
     @ParameterizedTest
     @CsvSource({"3300, false", "3400, true"})
-    void itReplacesAConnectionThatHasMissedTwoPings(int silentMs, boolean replaced) {
+    void aNewConnectionReplacesOneThatHasMissedTwoPings(int silentMs, boolean replaced) {
         EmbeddedChannel live = port.connected();
         EmbeddedChannel silent = port.connected();
         port.pass(silentMs);
@@ -31,7 +31,7 @@ class DeadConnectionsTest {
 
     @ParameterizedTest
     @CsvSource({"4900, false", "5100, true"})
-    void itReplacesOneSocketThatHasSentNoRequest(int silentMs, boolean replaced) {
+    void aNewConnectionReplacesOneSocketThatHasSentNoRequest(int silentMs, boolean replaced) {
         EmbeddedChannel older = port.channel();
         EmbeddedChannel newer = port.channel();
         port.pass(silentMs);

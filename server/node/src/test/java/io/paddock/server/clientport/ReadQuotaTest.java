@@ -42,7 +42,7 @@ class ReadQuotaTest {
     private final EmbeddedChannel channel = port.connected();
 
     @Test
-    void aTurnEndsAfterItsFramesHoweverManyReadsBringThem() {
+    void theFrameQuotaAppliesAcrossSocketReads() {
         for (int xid = 1; xid <= REQUESTS; xid++) {
             channel.pipeline().fireChannelRead(reads(xid, xid));
         }
@@ -52,7 +52,7 @@ class ReadQuotaTest {
     }
 
     @Test
-    void whatIsFarAheadOfItsTurnStaysInTheSocket() {
+    void bytesFarBeyondTheQuotaStayInTheSocket() {
         int requests = READ_BYTES_MAX / RequestHeader.BYTES;
         channel.pipeline().fireChannelRead(reads(1, requests));
         assertThat(port.shard.flow().outstanding()).isEqualTo(FRAMES_MAX);
@@ -63,7 +63,7 @@ class ReadQuotaTest {
 
     @ParameterizedTest(name = "has stalled: {0}")
     @ValueSource(booleans = {false, true})
-    void aClientThatHangsUpBeforeItsTurnStillEndsItsSession(boolean stalled) {
+    void aClientThatDisconnectsWithUnprocessedFramesStillClosesItsSession(boolean stalled) {
         int writes = 2 * OUTSTANDING_MAX;
         channel.pipeline()
                 .fireChannelRead(frames(new Delete(Path.ROOT, -1), 1, writes)
@@ -86,7 +86,7 @@ class ReadQuotaTest {
     }
 
     @Test
-    void aClientThatStallsHasNoFurtherTurnUntilItIsAnswered() {
+    void aClientUnderBackpressureIsNotReadUntilItGetsResponses() {
         int requests = 3 * OUTSTANDING_MAX;
         channel.writeInbound(frames(new Delete(Path.of("/none"), -1), 1, requests));
         assertThat(port.shard.flow().outstanding()).isBetween(OUTSTANDING_MAX, OUTSTANDING_MAX + FRAMES_MAX);
@@ -100,7 +100,7 @@ class ReadQuotaTest {
     }
 
     @Test
-    void requestsBehindTheConnectRequestGoOnWhenTheSessionIsThere() {
+    void requestsAfterTheConnectRequestAreProcessedOnceTheSessionIsOpen() {
         EmbeddedChannel eager = port.channel();
         eager.writeInbound(ClientPortBench.frame(ClientPortBench.knock()).writeBytes(reads(1, REQUESTS)));
         settleOn(eager);
@@ -108,7 +108,7 @@ class ReadQuotaTest {
     }
 
     @Test
-    void inACrowdATurnIsShortAndLittleIsReadAhead() {
+    void manyBusyConnectionsReduceTheQuotaAndTheReadAhead() {
         crowdTheLoop();
         channel.pipeline().fireChannelRead(reads(1, REQUESTS));
         assertThat(port.shard.flow().outstanding()).isEqualTo(REQUESTS_MIN);
@@ -118,7 +118,7 @@ class ReadQuotaTest {
     }
 
     @Test
-    void longRequestsTakeMoreOfTheShareAndAreReadWhole() {
+    void largeRequestsUseMoreOfTheQuotaAndAreReadWhole() {
         crowdTheLoop();
         ByteBuf frames = frames(new GetData(Path.of("/" + "n".repeat(3 << 10)), false), 1, 10);
         int frameBytes = frames.getInt(0);

@@ -25,7 +25,7 @@ class AdminConfigTest {
 
     @ParameterizedTest
     @CsvSource({"enableServer, false, false", "enableServer, no, true", "enableServer, FALSE, true"})
-    void onlyTheWordFalseSwitchesItOff(String key, String value, boolean enabled) {
+    void onlyTheValueFalseDisablesTheAdminServer(String key, String value, boolean enabled) {
         assertThat(admin(read(key, value)).httpEnabled()).isEqualTo(enabled);
     }
 
@@ -35,7 +35,7 @@ class AdminConfigTest {
         "serverPort, 70000, port out of range:70000",
         "serverPort, -1, port out of range"
     })
-    void whatCannotBeDoneIsAWarningAndNoAdminServer(String key, String value, String warning) {
+    void anUnusableSettingGivesAWarningAndDisablesTheAdminServer(String key, String value, String warning) {
         ConfigResult read = read(key, value);
         assertThat(admin(read).httpEnabled()).isFalse();
         assertThat(warnings(read)).singleElement().asString().contains(warning, "the AdminServer is not started");
@@ -43,7 +43,7 @@ class AdminConfigTest {
     }
 
     @Test
-    void withoutACertificateAPortForBothSpeaksHttp() {
+    void portUnificationWithoutACertificateServesOnlyHttp() {
         ConfigResult read = read("portUnification", "true");
         assertThat(admin(read).httpEnabled()).isTrue();
         assertThat(admin(read).tls()).isNull();
@@ -52,7 +52,7 @@ class AdminConfigTest {
 
     @ParameterizedTest
     @CsvSource({"0.0.0.0, , false", "0.0.0.0, true, true", "127.0.0.1, , true", "localhost, false, false"})
-    void theConsoleIsForThisMachineUnlessTheOperatorSaysMore(String address, String enabled, boolean there) {
+    void theConsoleIsEnabledByDefaultOnlyOnLoopback(String address, String enabled, boolean there) {
         ConfigResult read = enabled == null
                 ? read("serverAddress", address)
                 : read("serverAddress", address, "console.enabled", enabled);
@@ -61,12 +61,12 @@ class AdminConfigTest {
 
     @ParameterizedTest
     @CsvSource({"commandURL, commands, /commands", "commandURL, /ops/zk/, /ops/zk", "commandURL, /, ''"})
-    void theUrlIsAPathWithoutASlashAtItsEnd(String key, String value, String url) {
+    void theCommandUrlIsAPathWithoutATrailingSlash(String key, String value, String url) {
         assertThat(admin(read(key, value)).commandUrl()).isEqualTo(url);
     }
 
     @Test
-    void noConnectionMayIdleForEver() {
+    void anIdleTimeoutOfZeroFallsBackToTheDefault() {
         ConfigResult read = read("idleTimeout", "0");
         assertThat(admin(read).httpIdleMs()).isEqualTo(30_000);
         assertThat(warnings(read)).singleElement().asString().contains("idle timeout must be positive");

@@ -56,7 +56,7 @@ class SavedFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyFormMeansTheSame(Form form) throws IOException {
+    void everyEncodingAndLineEndingGivesTheSameConfiguration(Form form) throws IOException {
         form.write(directory.resolve("myid"), "2\n");
         Path members = form.write(
                 directory.resolve("members"), "server.1=a:1:2\nserver.2=b:1:2;127.0.0.1:2185\nserver.3=c:1:2\n");
@@ -85,7 +85,7 @@ class SavedFilesTest {
             dataDir=/data%00           | zoo.cfg:1: This line has NUL characters
             dataDir=/data%nmyid=1%a0   | (myid=1\\u00a0)
             """)
-    void whatTheFormatTakesOtherwiseThanItWasMeantIsTold(String line, String sentence) throws IOException {
+    void aLineThatThePropertiesFormatMisreadsIsReported(String line, String sentence) throws IOException {
         String text = line.replace("%00", "\0").replace("%n", "\n").replace("%a0", "\u00a0");
         Path file = Form.CLEAN.write(directory.resolve("zoo.cfg"), text + "\nclientPort=2181\n");
         assertThat(ServerConfigReader.read(file, new Properties()).problems())
@@ -94,7 +94,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void escapesThatTheFormatNeedsAreNotComplainedAbout() throws IOException {
+    void validEscapesCauseNoWarning() throws IOException {
         Path file = Form.CLEAN.write(
                 directory.resolve("zoo.cfg"),
                 "dataDir=/a\\:b\\ c\\\\d\\u0065\nclientPort\\=x=1\nclientPort=21\\\n  81\n");

@@ -35,7 +35,7 @@ class DescriptorBudgetTest {
     }
 
     @Test
-    void eachUseHasRoomWhenTheEarlierOnesAreFull() {
+    void eachUseHasDescriptorsLeftWhenTheEarlierUsesAreFull() {
         for (Use use : Use.values()) {
             assertThat(fill(use)).as("%s", use).isPositive();
         }
@@ -48,7 +48,7 @@ class DescriptorBudgetTest {
     }
 
     @Test
-    void aClosedConnectionMakesRoomAtOnce() {
+    void aClosedConnectionFreesItsDescriptorAtOnce() {
         fill(Use.SESSION);
         budget.release();
         assertThat(fill(Use.SESSION)).isOne();

@@ -32,7 +32,7 @@ class EmbeddedServerTest {
     }
 
     @Test
-    void twoRunBesideEachOtherAndKeepTheirData() throws Exception {
+    void twoServersRunInOneJvmAndKeepTheirOwnData() throws Exception {
         try (EmbeddedServer one = EmbeddedServer.start(quiet("one"));
                 EmbeddedServer two = EmbeddedServer.start(quiet("two"))) {
             one.awaitServing(Duration.ZERO);
@@ -52,7 +52,7 @@ class EmbeddedServerTest {
     }
 
     @Test
-    void aFileIsReadAsByAServerProcessAndWhatIsSetCountsBeforeIt() throws IOException {
+    void aConfigurationFileIsValidatedAndExplicitSettingsOverrideIt() throws IOException {
         Path file = Files.writeString(directory.resolve("zoo.cfg"), """
                 dataDir=%s
                 clientPort=none
@@ -71,7 +71,7 @@ class EmbeddedServerTest {
     }
 
     @Test
-    void everyMistakeIsToldAtOnceAlsoInKeysThatProcessesTakeAsSystemPropertiesOnly() {
+    void allConfigurationErrorsAreReportedTogetherAndSystemPropertyKeysAreAccepted() {
         Properties entries = new Properties();
         entries.setProperty("tickTime", "soon");
         entries.setProperty("maxSessionTimeout", "late");
@@ -85,7 +85,7 @@ class EmbeddedServerTest {
     }
 
     @Test
-    void aServerThatCannotGoOnTellsItsApplicationWhichGoesOn() throws Exception {
+    void aFatalErrorIsReportedToTheApplicationWithoutExitingTheJvm() throws Exception {
         SimDisk disk = new SimDisk(1);
         CompletableFuture<Throwable> told = new CompletableFuture<>();
         disk.createDirectories(directory.resolve("data/version-2"));

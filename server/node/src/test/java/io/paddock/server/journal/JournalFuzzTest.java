@@ -94,7 +94,7 @@ class JournalFuzzTest {
     }
 
     @Test
-    void wrongFieldsBehindAValidChecksumNeverBreakTheStory() {
+    void wrongFieldsWithAValidChecksumNeverBreakTheStory() {
         for (int round = 0; round < ROUNDS; round++) {
             StringBuilder content = new StringBuilder();
             for (JournalEvent event : ALL) {
@@ -111,7 +111,7 @@ class JournalFuzzTest {
     }
 
     @Test
-    void aMalformedResponseIsRefusedOrTold() {
+    void aMalformedResponseIsRefusedOrGivesAStory() {
         String response = JsonText.compact(new Excerpt(ALL, 1_000, 0, 0, LIVE).fields());
         int refused = 0;
         for (int round = 0; round < ROUNDS; round++) {

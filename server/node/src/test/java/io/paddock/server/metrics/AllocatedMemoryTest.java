@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class AllocatedMemoryTest {
 
     @Test
-    void whatCameBetweenCollectionsAndWhatACollectionMovedIsAllocated() {
+    void allocationCountsGrowthBetweenCollectionsAndBytesThatACollectionMoved() {
         try (AllocatedMemory memory = new AllocatedMemory()) {
             collect(memory, 100, 10);
             collect(memory, 50, 70);

@@ -18,7 +18,7 @@ class NamespacesTest {
     }
 
     @Test
-    void manyDifferentOnesAreToldApart() {
+    void manyNamespacesAreNotMixedUp() {
         for (int round = 0; round < 2; round++) {
             for (int i = 0; i < 2_000; i++) {
                 assertThat(namespaces.of(Path.of("/n" + i + "/x"))).isEqualTo("n" + i);
@@ -27,7 +27,7 @@ class NamespacesTest {
     }
 
     @Test
-    void theTextIsNotMadeAnewWhileItIsKept() {
+    void aCachedNamespaceReusesItsString() {
         assertThat(namespaces.of(Path.of("/app/1"))).isSameAs(namespaces.of(Path.of("/app/2")));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SharedSourceTest {
 
     @Test
-    void aSourceOfSeveralGaugesIsAskedOnceForEachLookAtThem() {
+    void aSourceOfSeveralGaugesIsCalledOncePerScrape() {
         Metrics metrics = new Metrics();
         AtomicLong asked = new AtomicLong();
         Supplier<Long> source = asked::incrementAndGet;

@@ -34,7 +34,7 @@ class HandshakeLimitTest {
     }
 
     @Test
-    void whatIsSentBeforeTheHandshakeIsDoneIsReadUpToALimit() {
+    void bytesBeforeTheEndOfTheHandshakeAreReadUpToALimit() {
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeLimit.BYTES_MAX]));
         assertThat(channel.config().isAutoRead()).isTrue();
         assertThat(readsNow()).isEqualTo(1);

@@ -26,7 +26,7 @@ class HandshakeQueueTest {
     }
 
     @Test
-    void whatHasBegunIsFinishedFirstAndThenTheOldestAndTheNewestTakeTurns() {
+    void startedHandshakesFinishFirstAndThenTheOldestAndTheNewestAlternate() {
         for (String client : List.of("a", "b", "c", "d")) {
             queue.add(
                     () -> {
@@ -43,7 +43,7 @@ class HandshakeQueueTest {
     }
 
     @Test
-    void whoLeavesWhileWaitingIsClosedAtOnceAndNothingIsCalculated() throws Exception {
+    void aQueuedHandshakeIsDroppedAtOnceWhenItsConnectionCloses() throws Exception {
         SSLEngine client = SSLContext.getDefault().createSSLEngine();
         client.setUseClientMode(true);
         ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());

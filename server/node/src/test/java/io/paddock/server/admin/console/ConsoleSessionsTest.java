@@ -35,7 +35,7 @@ class ConsoleSessionsTest {
     }
 
     @Test
-    void aPageThatAsksNothingLosesItsSessionAndItsConnectionAfterFiveMinutes() {
+    void anIdlePageLosesItsSessionAndItsConnectionAfterFiveMinutes() {
         browser.freezeTime();
         ConsoleSession visit = visits.begin(CLIENT, browser.eventLoop());
         ChannelFuture end = visit.stream().send(browser.pipeline().firstContext(), true, false);
@@ -52,7 +52,7 @@ class ConsoleSessionsTest {
     }
 
     @Test
-    void aTokenIsNobodyElses() {
+    void tokensAreUniqueAndAnUnknownTokenFindsNoSession() {
         ConsoleSession one = visits.begin(CLIENT, browser.eventLoop());
         ConsoleSession other = visits.begin(CLIENT, browser.eventLoop());
         assertThat(one.token()).hasSize(22).isNotEqualTo(other.token());

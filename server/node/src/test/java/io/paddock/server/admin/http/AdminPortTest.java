@@ -62,7 +62,7 @@ class AdminPortTest {
             TRACE / HTTP/1.1                                     | 403 | The TRACE method is not allowed.
             one two three four                                   | 400 | Malformed HTTP request.
             """)
-    void whatReachesNoCommandGetsAStatusAndASentence(String line, int status, String sentence) throws Exception {
+    void aRequestThatReachesNoCommandGetsAStatusAndAMessage(String line, int status, String sentence) throws Exception {
         assertThat(ask(open("30000"), line + "\r\nConnection: close\r\n\r\n"))
                 .startsWith("HTTP/1.1 " + status + " ")
                 .contains(sentence);
@@ -80,14 +80,14 @@ class AdminPortTest {
     }
 
     @Test
-    void anUnknownExpectationEndsTheConnection() throws Exception {
+    void anUnknownExpectHeaderClosesTheConnection() throws Exception {
         assertThat(ask(open("30000"), "GET /commands/ruok HTTP/1.1\r\nExpect: x\r\n\r\n".repeat(5)))
                 .startsWith("HTTP/1.1 417 ")
                 .containsOnlyOnce("HTTP/1.1 ");
     }
 
     @Test
-    void requestsBehindTheLastOneCannotPileUpInterimResponses() throws Exception {
+    void requestsAfterConnectionCloseCannotPileUpInterimResponses() throws Exception {
         // The snapshot never arrives.
         String last = "GET /commands/snapshot HTTP/1.1\r\nAuthorization: digest all:x\r\nConnection: close\r\n\r\n";
         String more = "GET / HTTP/1.1\r\nExpect: 100-continue\r\n\r\n";
@@ -101,7 +101,7 @@ class AdminPortTest {
             POST                                   | 401 | Auth info is missing for the command
             POST with Authorization: digest some:x | 403 | Not authorized
             """)
-    void whoMayNotRestoreIsToldBeforeTheFileIsSent(String request, int status, String error) throws Exception {
+    void aRestoreIsRefusedBeforeTheFileIsUploaded(String request, int status, String error) throws Exception {
         String[] parts = request.split(" with ", -1);
         String head = parts[0] + " /commands/rest?x=y HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 900000\r\n"
                 + (parts.length == 2 ? parts[1] + "\r\n" : "") + "Connection: close\r\n\r\n";
@@ -111,7 +111,7 @@ class AdminPortTest {
     }
 
     @Test
-    void aSnapshotOfAnySizeIsRestoredAndOneThatIsNoneMayBeFollowedByAnother() throws Exception {
+    void aLargeSnapshotIsRestoredEvenAfterAnInvalidUpload() throws Exception {
         server.uploads = directory;
         InetSocketAddress address = open("30000");
         byte[] content = new byte[5_000_001];
@@ -159,7 +159,7 @@ class AdminPortTest {
 
     @Test
     @Tag("long")
-    void aRequestHasToBeWholeInTimeAndAnIdleConnectionEndsQuietly() throws Exception {
+    void anIncompleteRequestTimesOutAndAnIdleConnectionClosesSilently() throws Exception {
         InetSocketAddress address = open("2000"); // This thread has to send within that time.
         assertThat(ask(address, "GET /commands HTTP/1.1\r\nHost:")).startsWith("HTTP/1.1 408 ");
         assertThat(ask(address, "")).isEmpty();
@@ -169,7 +169,7 @@ class AdminPortTest {
     }
 
     @Test
-    void tooManyConnectionsAreTurnedAwayUntilOthersEnd() throws Exception {
+    void connectionsAboveTheLimitAreRefusedUntilOthersClose() throws Exception {
         InetSocketAddress address = open("30000");
         List<Socket> open = new ArrayList<>();
         try {
@@ -193,7 +193,7 @@ class AdminPortTest {
     }
 
     @Test
-    void aServerThatDoesNotServeSaysSoAndKnowsItsEnvironment() throws Exception {
+    void aServerThatIsNotServingReportsThatAndStillRunsEnv() throws Exception {
         InetSocketAddress address = open("30000");
         server.mode = Mode.NOT_SERVING;
         String end = " HTTP/1.1\r\nConnection: close\r\n\r\n";
@@ -204,7 +204,7 @@ class AdminPortTest {
     }
 
     @Test
-    void aServerThatIsTooBusyToAnswerSaysSo() throws Exception {
+    void aServerThatIsTooBusyRespondsWith503() throws Exception {
         assertThat(ask(open("30000"), "GET /commands/cons HTTP/1.1\r\nConnection: close\r\n\r\n"))
                 .startsWith("HTTP/1.1 503 ")
                 .contains("too busy");
@@ -226,7 +226,7 @@ class AdminPortTest {
     }
 
     @Test
-    void aCommandThatFailsUnexpectedlyIsAnsweredAndWarnedAbout() throws Exception {
+    void anUnexpectedFailureGetsStatus500AndLogsAWarning() throws Exception {
         server.failure = new UnsupportedOperationException("nobody thought of that");
         try (LogLines log = new LogLines(Exchange.class)) {
             assertThat(ask(open("30000"), "GET /commands/cons HTTP/1.1\r\n\r\n"))
@@ -237,7 +237,7 @@ class AdminPortTest {
     }
 
     @Test
-    void anAddressThatDoesNotExistIsCalledThat() {
+    void anUnresolvableAddressIsLoggedAsADnsFailure() {
         Properties properties = new Properties();
         properties.setProperty("zookeeper.admin.serverAddress", "1::2::3"); // Wrong without asking a name service.
         AdminPort port = port(config(properties));
@@ -252,7 +252,7 @@ class AdminPortTest {
     }
 
     @Test
-    void twoPortsOnOneNumberAreAFailureOfTheSecondOnly() throws Exception {
+    void aPortConflictFailsOnlyTheSecondAdminServer() throws Exception {
         InetSocketAddress address = open("30000");
         AdminPort second = port(config("30000", Integer.toString(address.getPort())));
         assertThatThrownBy(() -> second.open().join()).hasMessageContaining("Address already in use");

@@ -75,7 +75,7 @@ class ReportsTest {
     }
 
     @Test
-    void aLongOneComesInChunks() throws Exception {
+    void aLongReportIsSentInChunks() throws Exception {
         URI watches =
                 new URI("http", null, address.getHostString(), address.getPort(), "/commands/watches", null, null);
         HttpResponse<String> answer = HttpClient.newBuilder()
@@ -88,14 +88,14 @@ class ReportsTest {
     }
 
     @Test
-    void forWhoKnowsNoChunksTheConnectionEndsBehindIt() throws IOException {
+    void anHttp10ClientGetsAnUnchunkedReportAndIsDisconnected() throws IOException {
         String answer = answerOf(asking("GET /commands/watches HTTP/1.0\r\nConnection: keep-alive\r\n\r\n"));
 
         assertThat(answer.split("\r\n\r\n", -1)[1]).isEqualTo(MANY_AS_JSON);
     }
 
     @Test
-    void furtherRequestsOfItsConnectionAreAnsweredBehindIt() throws IOException {
+    void pipelinedRequestsGetTheirResponsesAfterTheReport() throws IOException {
         String answers =
                 answerOf(asking("HEAD /commands/wchc HTTP/1.1\r\n\r\nGET /commands/wchc HTTP/1.1\r\n\r\n" + LAST_RUOK));
 
@@ -107,7 +107,7 @@ class ReportsTest {
     }
 
     @Test
-    void aHealthCheckDoesNotWaitForOneAndAShortOneTellsItsLength() throws IOException {
+    void aHealthCheckDoesNotWaitForAReportAndAShortReportHasAContentLength() throws IOException {
         CompletableFuture<Map<Long, List<String>>> late = new CompletableFuture<>();
         server.watches = late;
         Socket report = asking("GET /commands/watches HTTP/1.1\r\nConnection: close\r\n\r\n");
@@ -121,7 +121,7 @@ class ReportsTest {
     }
 
     @Test
-    void whoHasClosedItsHalfGetsItAndThenTheEnd() throws IOException {
+    void aHalfClosedConnectionGetsTheWholeReportBeforeItCloses() throws IOException {
         CompletableFuture<Map<Long, List<String>>> late = new CompletableFuture<>();
         server.watches = late;
         Socket report = asking("GET /commands/watches HTTP/1.1\r\n\r\n");
@@ -136,7 +136,7 @@ class ReportsTest {
     }
 
     @Test
-    void aScriptMayAskForOneAfterTheOtherMoreOftenThanThereMayBeConnections() throws IOException {
+    void consecutiveReportsDoNotExhaustTheConnectionLimit() throws IOException {
         server.watches = CompletableFuture.completedFuture(Map.of(7L, List.of("/a")));
         for (int i = 0; i < 3 * OpenConnections.MAX; i++) {
             assertThat(answerOf(asking("GET /commands/watches HTTP/1.0\r\n\r\n")))
@@ -145,14 +145,14 @@ class ReportsTest {
     }
 
     @Test
-    void nonsenseBehindItIsRefusedBehindIt() throws IOException {
+    void aMalformedPipelinedRequestIsRefusedAfterTheReport() throws IOException {
         assertThat(answerOf(asking("GET /commands/watches HTTP/1.1\r\n\r\none two three four\r\n\r\n")))
                 .startsWith("HTTP/1.1 200 ")
                 .contains("null\n}\r\n0\r\n\r\nHTTP/1.1 400 ");
     }
 
     @Test
-    void whatIsLentForItIsGivenBackAlsoIfItsAskerHasLeft() throws Exception {
+    void theMemoryOfAReportIsReleasedEvenIfItsClientDisconnects() throws Exception {
         Semaphore givenBack = new Semaphore(0);
         for (Map<Long, List<String>> watches : List.of(MANY, Map.of(7L, List.of("/a")))) {
             server.watches = CompletableFuture.completedFuture(new BudgetedMap<>(watches, givenBack::release));
@@ -168,7 +168,7 @@ class ReportsTest {
     }
 
     @Test
-    void whoAsksForOneThatIsTooLongIsToldWhy() throws IOException {
+    void aReportThatIsTooLongIsRefusedWithTheReason() throws IOException {
         server.watches = null;
         server.failure = new ReportTooLong("it would fill the heap");
 

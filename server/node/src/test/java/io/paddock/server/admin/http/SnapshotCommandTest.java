@@ -42,12 +42,12 @@ class SnapshotCommandTest {
             digest some:x       | 403 | Not authorized
             ip 10.0.0.7         | 403 | Not authorized
             """)
-    void whoMayNotHaveEverythingGetsNothing(String authorization, int status, String error) {
+    void aCallerWithoutAllPermissionsIsRefused(String authorization, int status, String error) {
         assertThat(refusal(command(), authorization)).isEqualTo(status + " " + error);
     }
 
     @Test
-    void aProxyIsBelievedOnlyIfThatIsConfigured() {
+    void xForwardedForIsTrustedOnlyIfConfigured() {
         HttpHeaders headers = headers("ip anything").set("X-Forwarded-For", "10.0.0.7");
         assertThat(text(command().run("snap", headers, client(), Map.of(), Runnable::run)))
                 .startsWith("403");
@@ -79,12 +79,12 @@ class SnapshotCommandTest {
         "admin.snapshot.enabled, 503 The snapshot command is disabled (admin.snapshot.enabled=false)",
         "serializeLastProcessedZxid.enabled, 500 With serializeLastProcessedZxid.enabled=false a snapshot could not be restored"
     })
-    void whatIsSwitchedOffSaysBy(String key, String refusal) {
+    void aDisabledCommandNamesTheKeyThatDisablesIt(String key, String refusal) {
         assertThat(refusal(command(key, "false"), "digest all:x")).isEqualTo(refusal);
     }
 
     @Test
-    void thereIsOneAnIntervalAndARefusedOneDoesNotCount() {
+    void oneSnapshotIsAllowedPerIntervalAndARefusedRequestDoesNotCount() {
         SnapshotCommand command = command("admin.rateLimiterIntervalInMS", AN_HOUR);
         assertThat(refusal(command, "digest some:x")).startsWith("403");
         assertThat(run(command, "digest all:x")).isNotDone();
@@ -93,7 +93,7 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void itWaitsForTheFileAndNamesItsZxidAndSize() throws Exception {
+    void theResponseWaitsForTheFileAndHasItsZxidAndSize() throws Exception {
         Path file = Files.writeString(directory.resolve("snapshot.12d"), "twelve bytes");
         CompletableFuture<AdminHttpResponse> answer = run(command(), "digest all:x");
         assertThat(answer).isNotDone();
@@ -104,7 +104,7 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void aFailureIsToldAndCounted() {
+    void aFailureIsReportedAndCounted() {
         server.snapshot.complete(null);
         assertThat(refusal(command(), "digest all:x")).startsWith("500 The snapshot could not be written");
         assertThat(metrics.counter(Metric.SNAPSHOT_ERROR_COUNT)).isEqualTo(1);

@@ -35,7 +35,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void passwordsStayAsPrivateAsTheyWere() throws IOException {
+    void theRewrittenFileAndItsBackupKeepTheirPermissions() throws IOException {
         Path file = written("ssl.keyStore.password=secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         new MemberFiles(file, 1).activate(CHANGED, CHANGED);
@@ -45,7 +45,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void aPortThatTheLineDoesNotNameStaysInTheFile() throws IOException {
+    void aPortThatTheServerLineLacksStaysInZooCfg() throws IOException {
         MemberFiles files = new MemberFiles(written("clientPort=2181\nsecureClientPort=2281\n"), 1);
         files.activate(CHANGED, CHANGED);
         assertThat(files.namesClientPort()).isFalse();
@@ -65,7 +65,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void aRestartBeginsWithWhatWasInForce() throws IOException {
+    void aRestartReadsTheActiveMembership() throws IOException {
         String settings = "# Ours: do not touch\nreconfigEnabled=true\ninitLimit=10\nsyncLimit=5\ndataDir="
                 + directory.resolve("data") + "\n";
         Path file = written(
@@ -86,7 +86,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void whatWasProposedIsKnownAfterARestart() throws IOException {
+    void aProposedMembershipSurvivesARestart() throws IOException {
         Path file = written("reconfigEnabled=true\ninitLimit=10\nsyncLimit=5\ndataDir=" + directory.resolve("data")
                 + "\nserver.1=a:1:2;2181\nserver.2=b:1:2;2181\n");
         MemberFiles files = new MemberFiles(file, 1);
@@ -99,7 +99,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void whoIsNoMemberAnyMoreKeepsItsPorts() throws IOException {
+    void aRemovedServerKeepsItsClientPorts() throws IOException {
         Path file = written("secureClientPort=8\n# \u00fc");
         Ensemble others = EnsembleText.read(MEMBERS.replaceFirst("server.1.*\n", ""));
         new MemberFiles(file, 1).activate(others, CHANGED);

@@ -71,7 +71,7 @@ class StoryTest {
     }
 
     @Test
-    void silenceOnAnOpenConnectionIsTheClientsOrItsNetworks() {
+    void anIdleOpenConnectionIsBlamedOnTheClientOrItsNetwork() {
         Verdict verdict = verdict(
                 ENDED,
                 disconnected(131_003, SESSION_ENDED, 100_000),

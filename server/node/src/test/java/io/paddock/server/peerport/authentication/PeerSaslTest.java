@@ -75,7 +75,7 @@ class PeerSaslTest {
 
     @ParameterizedTest(name = "from {0} to {1}, insisting: {2}")
     @CsvSource({"1, 3, true", "3, 1, true", "1, 3, false", "3, 1, false"})
-    void whoLogsInIsHeardOnTheElectionPort(long from, long to, boolean insists) {
+    void anAuthenticatedServersVoteIsDelivered(long from, long to, boolean insists) {
         peers.logins(from, logins("Right", insists)).logins(to, logins("Right", insists));
         PeerPort sender = peers.started(from, one);
         peers.started(to, three);
@@ -87,7 +87,8 @@ class PeerSaslTest {
     @ParameterizedTest(name = "from {0} to {1}, logging in: {2} and {3}")
     @CsvSource({"1, 3, true, false", "3, 1, true, false", "1, 3, false, true", "3, 1, false, true", "1, 3, false, false"
     })
-    void whereNobodyInsistsEverybodyIsHeard(long from, long to, boolean fromLogsIn, boolean toLogsIn) {
+    void votesAreDeliveredWithOrWithoutCredentialsIfSaslIsOptional(
+            long from, long to, boolean fromLogsIn, boolean toLogsIn) {
         peers.logins(from, logins(fromLogsIn ? "Right" : null, false))
                 .logins(to, logins(toLogsIn ? "Right" : null, false));
         PeerPort sender = peers.started(from, one);
@@ -99,7 +100,7 @@ class PeerSaslTest {
     }
 
     @Test
-    void aLinkBeginsBehindTheLogin() {
+    void aLearnerConnectsAfterAuthentication() {
         peers.logins(1, logins("Right", true)).logins(3, logins("Right", true));
         PeerPort learner = peers.started(1, one);
         peers.started(3, three).listen(true);
@@ -118,7 +119,8 @@ class PeerSaslTest {
 
     @ParameterizedTest(name = "learner {0}, server {1}, fips-mode={2}")
     @CsvSource({"Right, Empty, false", "Empty, QuorumServer, false", "Right, QuorumServer, true"})
-    void aSetupThatCannotAuthenticateStartsAndMakesNoLink(String learnerSection, String serverSection, boolean fips) {
+    void aSetupThatCannotAuthenticateStartsButDoesNotConnect(
+            String learnerSection, String serverSection, boolean fips) {
         PeerSaslConfig config =
                 new PeerSaslConfig(true, true, learnerSection, serverSection, "zkquorum/localhost", false, fips);
         PeerSaslService logins = PeerSaslService.open(config, 60_000, () -> List.of(TestPeers.LOOPBACK));
@@ -131,7 +133,7 @@ class PeerSaslTest {
     }
 
     @Test
-    void aWrongPasswordMakesNoLink() {
+    void aWrongPasswordFailsTheConnection() {
         peers.logins(1, logins("Wrong", true)).logins(3, logins("Right", true));
         PeerPort learner = peers.started(1, one);
         peers.started(3, three).listen(true);
@@ -141,7 +143,7 @@ class PeerSaslTest {
     }
 
     @Test
-    void whoDoesNotLogInIsSentAwayWhereItIsDemanded() throws Exception {
+    void anUnauthenticatedServerIsDisconnectedIfSaslIsRequired() throws Exception {
         peers.logins(1, logins("Right", true));
         PeerPort port = peers.started(1, one);
         port.listen(true);
@@ -167,7 +169,7 @@ class PeerSaslTest {
     }
 
     @Test
-    void aStepThatCannotBeOneIsRefused() {
+    void anAuthPacketWithAnInvalidLengthOrStatusIsRefused() {
         ByteBuf endless =
                 Unpooled.buffer().writeLong(AuthPacket.MAGIC).writeInt(0).writeInt(Integer.MAX_VALUE);
         assertThatThrownBy(() -> AuthPacket.tryRead(endless)).isInstanceOf(MalformedRecord.class);

@@ -11,7 +11,7 @@ class ConnectBackDelayTest {
     private final ConnectBackDelay pace = new ConnectBackDelay();
 
     @Test
-    void knocksThatBringNoConnectionKeepTheirPace() {
+    void theDelayStaysConstantWhileThePeerDoesNotConnectBack() {
         assertThat(pace.ms()).isZero();
         for (int i = 0; i < 10; i++) {
             pace.onKnocked();
@@ -20,7 +20,7 @@ class ConnectBackDelayTest {
     }
 
     @Test
-    void theyBecomeRareWhileTheirConnectionsBringNothing() {
+    void theDelayGrowsWhileThePeerConnectsBackWithoutResult() {
         List<Integer> pauses = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             pace.onKnocked();

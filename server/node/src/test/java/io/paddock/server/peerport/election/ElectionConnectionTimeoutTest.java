@@ -23,20 +23,20 @@ class ElectionConnectionTimeoutTest {
     }
 
     @Test
-    void oneThatWasIdleHasHalfASecondAndTenOnceItHasAnswered() {
+    void anIdleConnectionHasHalfASecondAndTenSecondsAfterAResponse() {
         assertThat(borneFrom(60_000)).isEqualTo(600);
         silence.onHeard(61_000);
         assertThat(borneFrom(61_000)).isEqualTo(10_100);
     }
 
     @Test
-    void aQuestionOfAnEarlierElectionDoesNotCount() {
+    void anUnansweredNotificationOfAnEarlierElectionDoesNotCount() {
         assertThat(silence.isTooLongAtQuestion(0)).isFalse();
         assertThat(borneFrom(60_000)).isEqualTo(600);
     }
 
     @Test
-    void onlyWordsThatAreFreshVouchForAnAddress() {
+    void onlyARecentMessageConfirmsAnAddress() {
         assertThat(silence.wasJustHeard(1)).isFalse();
         silence.onHeard(5);
         assertThat(silence.wasJustHeard(6)).isTrue();

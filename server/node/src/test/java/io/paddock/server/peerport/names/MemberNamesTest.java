@@ -35,7 +35,7 @@ class MemberNamesTest {
             member.test: Try again                            | 127.0.0.1
             member.test: Name or service not known            | DNS lookup of member.test failed
             """)
-    void aNameMeansWhatItMeantUnlessTheServiceSaysThatItIsUnknown(String failure, String meaning) {
+    void theLastKnownAddressIsUsedUnlessDnsReportsTheNameAsUnknown(String failure, String meaning) {
         askAndAnswer("1");
         askAndAnswer(failure);
         askAndAnswer(HOST);
@@ -43,7 +43,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aNameThatWasSaidToBeUnknownStaysSoWithoutTheService() {
+    void anUnknownNameStaysUnknownDuringADnsOutage() {
         askAndAnswer("1");
         askAndAnswer("member.test: Name or service not known");
         askAndAnswer("member.test: Try again");
@@ -51,7 +51,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aShortNameIsNotLookedForInTheWordsOfAFailure() {
+    void aShortHostNameIsNotMatchedInsideTheErrorText() {
         for (String answer : List.of("1", "a: Try again")) {
             names.lookUp("a", found -> told.add(found[0].getHostAddress()), told::add);
             answer(answer);
@@ -60,7 +60,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aServiceThatIsBackIsBelievedAtOnce() {
+    void dnsResultsAreUsedAgainRightAfterAnOutage() {
         askAndAnswer("1");
         askAndAnswer("member.test: Try again");
         askAndAnswer("2");
@@ -68,7 +68,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aFailureThatSomebodyElseHasMetMakesNothingForgotten() {
+    void aFailureFromTheJvmsCacheDoesNotEraseTheLastKnownAddress() {
         askAndAnswer("1");
         askAndAnswer(HOST);
         askAndAnswer("member.test: Try again");
@@ -76,7 +76,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aServiceThatHangsIsWaitedForOnceAndAskedOnce() {
+    void aHangingLookupIsAwaitedOnceAndNotRepeated() {
         askAndAnswer("1");
         ask();
         ask();

@@ -13,7 +13,7 @@ class CollectedTest {
     private static final int READ_BYTES = 1_000;
 
     @Test
-    void whatWasReadIsGivenUpThoughNoReadEndsWithAMessage() {
+    void consumedBytesAreDiscardedEvenIfNoReadEndsAtAMessageBoundary() {
         EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
         ChannelHandlerContext context = channel.pipeline().firstContext();
         Collected collected = new Collected();

@@ -88,7 +88,7 @@ class LogbackBatchesTest {
     }
 
     @Test
-    void aFileHasAllLinesWhenItReturnsAndFlushesOthersAsBefore() throws IOException {
+    void aFileHasAllLinesAfterABatchAndKeepsImmediateFlush() throws IOException {
         FileAppender<ILoggingEvent> file = new FileAppender<>();
         file.setFile(directory.resolve("audit.log").toString());
         logger.addAppender(started(file));
@@ -141,7 +141,7 @@ class LogbackBatchesTest {
     }
 
     @Test
-    void aFilterOfTheWholeLogIsNotPassedBy() {
+    void aTurboFilterIsNotBypassed() {
         context.addTurboFilter(new MarkerFilter());
         List<ILoggingEvent> events = eventsOf(logger);
 

@@ -15,14 +15,14 @@ class WeightedSamplerTest {
     private final WeightedSampler draw = new WeightedSampler(random, 0);
 
     @Test
-    void whileLittlePassesAllOfItIsDrawn() {
+    void everyItemIsSampledAtALowRate() {
         for (int i = 0; i < WeightedSampler.PER_SECOND; i++) {
             assertThat(draw.pass(1)).isOne();
         }
     }
 
     @Test
-    void ofMuchAFewAreDrawnAndStandForAll() {
+    void aSmallSampleRepresentsAllItemsAtAHighRate() {
         double[] found = new double[3];
         int drawn = 0;
         int seconds = 200;
@@ -43,7 +43,7 @@ class WeightedSamplerTest {
     }
 
     @Test
-    void afterMuchHasPassedALittleIsSeenAgain() {
+    void everyItemIsSampledAgainAfterTheRateFalls() {
         for (int i = 0; i < 1_000_000; i++) {
             draw.pass(1);
         }

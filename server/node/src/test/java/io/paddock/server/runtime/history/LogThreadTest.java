@@ -94,7 +94,7 @@ class LogThreadTest {
     }
 
     @Test
-    void whatIsReportedSurvivesAPowerFailureAndReportsOnlyRise() throws Exception {
+    void reportedZxidsSurviveAPowerFailureAndOnlyIncrease() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         thread.start();
         for (long zxid = 1; zxid <= 500; zxid += 5) {
@@ -111,7 +111,7 @@ class LogThreadTest {
     }
 
     @Test
-    void theForcedMarkFollowsEachBatch() throws Exception {
+    void theFsyncMarkFollowsEachBatch() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         thread.append(proposals(1, 1));
         thread.runLater(log -> {
@@ -259,7 +259,7 @@ class LogThreadTest {
     }
 
     @Test
-    void aFailedForceIsFatalAndNothingIsReportedAfterIt() throws Exception {
+    void aFailedFsyncIsFatalAndNothingIsReportedAfterIt() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         thread.start();
         thread.append(proposals(1, 1));
@@ -274,7 +274,7 @@ class LogThreadTest {
     }
 
     @Test
-    void whatWasHandedOverBeforeTheEndIsWritten() throws Exception {
+    void proposalsQueuedBeforeAStopAreWritten() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         for (long zxid = 1; zxid <= 50; zxid++) {
             thread.append(proposals(zxid, zxid));
@@ -287,7 +287,7 @@ class LogThreadTest {
     }
 
     @Test
-    void aLogThatHasGrownIsRolledBeforeASnapshotIsAskedFor() throws Exception {
+    void aLogThatHasGrownIsRolledBeforeASnapshotIsRequested() throws Exception {
         LogThread thread = thread(10);
         thread.start();
         for (long zxid = 1; zxid <= 100; zxid++) {

@@ -59,7 +59,7 @@ class SnapshotThreadTest {
     }
 
     @Test
-    void whoAsksWhileOneIsWrittenGetsTheNext() throws Exception {
+    void aRequestDuringASnapshotGetsTheNextSnapshot() throws Exception {
         ArrayDeque<CompletableFuture<TreeCapture>> captures =
                 new ArrayDeque<>(List.of(captured, new CompletableFuture<>()));
         CompletableFuture<TreeCapture> later = captures.getLast();
@@ -78,7 +78,7 @@ class SnapshotThreadTest {
     }
 
     @Test
-    void anOperatorGetsNothingOfATreeThatIsNotShown() throws Exception {
+    void anOperatorGetsNoSnapshotOfATreeThatIsNotServed() throws Exception {
         thread.captureForOperatorBy(() -> CompletableFuture.completedFuture(null));
         thread.tryRequest();
         CompletableFuture<DataAccess.WrittenSnapshot> asked = thread.take();
@@ -89,7 +89,7 @@ class SnapshotThreadTest {
     }
 
     @Test
-    void whatWasCapturedBeforeACutIsNotWrittenAfterItWasAskedFor() throws Exception {
+    void anEarlierCaptureIsNotWrittenDuringATruncation() throws Exception {
         thread.tryRequest();
         changes.begin();
         captured.complete(tree.capture());
@@ -97,7 +97,7 @@ class SnapshotThreadTest {
     }
 
     @Test
-    void whatWasCapturedBeforeACutIsNotWrittenBehindIt() throws Exception {
+    void anEarlierCaptureIsNotWrittenAfterATruncation() throws Exception {
         thread.tryRequest();
         changes.begin();
         changes.end();
@@ -129,7 +129,7 @@ class SnapshotThreadTest {
     }
 
     @Test
-    void behindACutSnapshotsAreWrittenAgain() throws Exception {
+    void snapshotsResumeAfterATruncation() throws Exception {
         changes.begin();
         changes.end();
         thread.tryRequest();

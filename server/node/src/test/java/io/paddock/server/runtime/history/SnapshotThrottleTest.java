@@ -22,14 +22,14 @@ class SnapshotThrottleTest {
     }
 
     @Test
-    void oneSlowForceMakesNoLargerPieces() {
+    void oneSlowFsyncDoesNotEnlargeThePieces() {
         pace.onForced(100_000);
         pace.onForced(100_000_000);
         assertThat(pace.pieceBytes()).isEqualTo(SnapshotThrottle.PIECE_BYTES_MIN);
     }
 
     @Test
-    void inAHurryPiecesAreLargeAndNobodyRests() {
+    void anUrgentSnapshotUsesLargePiecesAndNeverPauses() {
         hasTime = false;
         pace.onForced(100_000);
         assertThat(pace.pieceBytes()).isEqualTo(1 << 20);

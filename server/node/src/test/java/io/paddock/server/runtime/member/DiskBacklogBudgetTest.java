@@ -31,7 +31,7 @@ class DiskBacklogBudgetTest {
     }
 
     @Test
-    void aLeadersTreeCountsUntilItHasReplacedOurs() {
+    void aTreeFromTheLeaderCountsUntilItHasReplacedTheLocalTree() {
         room.onTreeReceived(20 * MB);
         assertMegabytes(90);
         room.onTreeSaved();
@@ -39,7 +39,7 @@ class DiskBacklogBudgetTest {
     }
 
     @Test
-    void aFullHeapStillBearsABurst() {
+    void aFullHeapStillAllowsABurst() {
         room.onTreeReceived(199 * MB);
         assertMegabytes(37.5);
     }

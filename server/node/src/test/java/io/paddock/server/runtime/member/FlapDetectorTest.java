@@ -11,7 +11,7 @@ class FlapDetectorTest {
     private long nowNanos;
 
     @Test
-    void theFifthInARowIsOneTooMany() {
+    void fourShortConnectionsToOneLeaderCountAsFlapping() {
         for (int i = 0; i < 4; i++) {
             assertThat(flaps.isFlapping()).isFalse();
             stay(1, 7);
@@ -20,7 +20,7 @@ class FlapDetectorTest {
     }
 
     @Test
-    void manyAreToldOnceAMinute() {
+    void flappingIsLoggedOnceAMinute() {
         int told = 0;
         for (int i = 0; i < 100; i++) {
             stay(1, 7);
@@ -30,7 +30,7 @@ class FlapDetectorTest {
     }
 
     @Test
-    void whatComesBehindThemIsNotToldAgain() {
+    void flappingIsNotLoggedTwiceInARow() {
         for (int i = 0; i < 4; i++) {
             stay(1, 7);
         }
@@ -39,7 +39,7 @@ class FlapDetectorTest {
     }
 
     @Test
-    void aLongOneIsTheEndOfIt() {
+    void aLongConnectionEndsTheFlapping() {
         for (int i = 0; i < 6; i++) {
             stay(1, 7);
         }
@@ -48,7 +48,7 @@ class FlapDetectorTest {
     }
 
     @Test
-    void leadersThatAreReplacedAreNoSuchCase() {
+    void leaderChangesDoNotCountAsFlapping() {
         for (int epoch = 1; epoch < 9; epoch++) {
             stay(1, epoch);
         }

@@ -30,7 +30,7 @@ class RoleLogTest {
     }
 
     @Test
-    void anAttemptThatFailsLikeTheOneBeforeIsToldOnceAMinuteWithTheNumberOfThoseBetween() {
+    void aRepeatedFailureIsLoggedOnceAMinuteWithItsCount() {
         for (int seconds = 0; seconds < 60; seconds += 2) {
             fails(REFUSED, seconds);
         }
@@ -46,7 +46,7 @@ class RoleLogTest {
     }
 
     @Test
-    void howTheLastAttemptFailedIsAReason() {
+    void theReasonIncludesTheLastFailure() {
         fails(REFUSED, 1);
         roleLog.look(REFUSED, TimeUnit.SECONDS.toNanos(2));
         assertThat(roleLog.reason())

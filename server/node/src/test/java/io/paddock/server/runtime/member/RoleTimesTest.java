@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RoleTimesTest {
 
     @Test
-    void aServerThatLooksOnForAnotherReasonHasNotLostItsLeaderAgain() {
+    void aNewReasonForLookingDoesNotIncreaseTheLookingCount() {
         Metrics metrics = new Metrics();
         RoleTimes times = new RoleTimes(metrics.newCounters(), 0);
         times.became(new Looking("it has just started", false), new Looking("all others are new, too", false), 1);

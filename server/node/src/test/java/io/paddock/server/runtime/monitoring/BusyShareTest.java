@@ -12,7 +12,7 @@ class BusyShareTest {
     private final BusyShare share = new BusyShare(() -> busyNanos, () -> nowNanos);
 
     @Test
-    void itIsTheShareOfTheTimeBetweenTwoLooks() {
+    void theShareCoversTheTimeBetweenTwoReadings() {
         pass(2_000, 500);
         assertThat(share.now()).isEqualTo(0.25);
         pass(10_000, 10_000);
@@ -22,7 +22,7 @@ class BusyShareTest {
     }
 
     @Test
-    void looksThatAreCloseTogetherGetTheSameAnswer() {
+    void readingsWithinOneSecondGetTheSameValue() {
         pass(1_000, 400);
         assertThat(share.now()).isEqualTo(0.4);
         pass(999, 999);
@@ -32,7 +32,7 @@ class BusyShareTest {
     }
 
     @Test
-    void whatCannotBeMeasuredExactlyStaysBetweenNoneAndAll() {
+    void anInexactMeasurementIsClampedBetweenZeroAndOne() {
         pass(1_000, 1_200);
         assertThat(share.now()).isEqualTo(1.0);
         pass(1_000, -300);

@@ -40,7 +40,7 @@ class FourLetterExecutorTest {
     }
 
     @Test
-    void aShortQuestionDoesNotWaitForAReport() throws Exception {
+    void aShortCommandDoesNotWaitForAReport() throws Exception {
         CompletableFuture<String> report = ask("wchc");
 
         assertThat(ask("dirs").get(30, TimeUnit.SECONDS)).startsWith("datadir_size: 1");
@@ -49,7 +49,7 @@ class FourLetterExecutorTest {
     }
 
     @Test
-    void whatAsksNobodyWaitsForNothing() {
+    void ruokIsroAndRefusalsRespondAtOnce() {
         List<CompletableFuture<String>> slow = List.of(ask("wchc"), ask("hash"));
 
         assertThat(ask("ruok")).isCompletedWithValue("imok");

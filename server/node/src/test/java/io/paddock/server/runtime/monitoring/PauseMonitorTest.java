@@ -24,7 +24,7 @@ class PauseMonitorTest {
     }
 
     @Test
-    void aPauseIsToldByItsLengthAndCause() {
+    void aPauseIsLoggedWithItsLengthAndCause() {
         monitor.woke(1000);
         monitor.woke(1001);
         collectionMs += 9_000;
@@ -39,7 +39,7 @@ class PauseMonitorTest {
     }
 
     @Test
-    void everyLookIsMeasured() {
+    void everyWakeUpIsRecordedInTheMetric() {
         monitor.woke(0);
         monitor.woke(12);
 

@@ -20,7 +20,7 @@ class QuotaWarningsTest {
     }
 
     @Test
-    void eachQuotaIsToldAboutOnceAMinuteWithWhatWasNotTold() {
+    void eachQuotaIsLoggedOnceAMinuteWithTheSuppressedCount() {
         long start = Long.MAX_VALUE - 5; // The clock may pass the largest number.
         exceed("/a", start);
         exceed("/a", start + 1);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplicaReportsTest {
     @Test
-    void anEphemeralTooManyIsRefusedWithTheNameOfTheLimit() {
+    void anEphemeralAboveTheLimitIsRefusedAndTheLogNamesTheLimit() {
         Tree tree = new Tree(1);
         Prepare prepare = new Prepare(
                 tree,

@@ -19,7 +19,7 @@ class WatchListsTest {
     private final WatchLists lists = new WatchLists(2 << 20, () -> List.of(table.captureData(Long::longValue)));
 
     @Test
-    void listsShareTheirRoomUntilTheyAreGivenBack() {
+    void listsShareOneMemoryBudgetUntilTheyAreReleased() {
         watch(30_000);
         Map<Long, List<String>> first = lists.lend(WatchList::bySession);
 
@@ -34,7 +34,7 @@ class WatchListsTest {
     }
 
     @Test
-    void whoAsksForOneThatCanNeverFitIsToldWhatToDo() {
+    void aListThatCanNeverFitIsRefusedWithAdvice() {
         watch(60_000);
 
         assertThatThrownBy(() -> lists.lend(WatchList::bySession))

@@ -202,7 +202,7 @@ class ClientSocketsTest {
     }
 
     @Test
-    void whatComesAfterTheEndOfThePortIsIgnored() throws Exception {
+    void callsAfterThePortHasClosedAreIgnored() throws Exception {
         close();
         port.close();
         port.onApplied(filter -> true);
@@ -249,7 +249,7 @@ class ClientSocketsTest {
     }
 
     @Test
-    void aSessionThatComesBackEndsItsOtherConnectionOnWhateverLoop() throws Exception {
+    void aResumedSessionClosesItsPreviousConnectionOnAnyLoop() throws Exception {
         SocketClient last = connected();
         assertThat(last.ask(create("/a")).err()).isZero();
         for (int i = 0; i < 5; i++) {
@@ -265,7 +265,7 @@ class ClientSocketsTest {
     }
 
     @Test
-    void theReplyToACloseSessionIsFollowedByTheEnd() throws Exception {
+    void theConnectionClosesAfterTheResponseToCloseSession() throws Exception {
         try (SocketClient client = connected()) {
             assertThat(client.ask(new CloseSession()).err()).isZero();
             assertThat(client.atEnd()).isTrue();

@@ -63,7 +63,7 @@ class DrivenReplicaThreadTest {
     }
 
     @Test
-    void aThreadThatNeverBeganEnds() throws Exception {
+    void aThreadCanBeStoppedBeforeItsFirstStep() throws Exception {
         rig.replicaThread.stop();
         expectServed();
         port.close();
@@ -71,7 +71,7 @@ class DrivenReplicaThreadTest {
     }
 
     @Test
-    void connectionsAreServedBetweenStepsAndBehindTheLast() throws Exception {
+    void connectionsAreServedBetweenStepsAndAfterTheLast() throws Exception {
         rig.start(() -> {});
         assertThat(rig.replicaThread.ask(replica -> replica.tree().size()).get())
                 .isPositive();
@@ -86,7 +86,7 @@ class DrivenReplicaThreadTest {
 
     /** Each step asks for the next one, so there is never nothing to do. */
     @Test
-    void aMailboxThatIsNeverEmptyKeepsNobodyFromBeingServed() throws Exception {
+    void aMailboxThatIsNeverEmptyDoesNotStarveConnections() throws Exception {
         rig.start(() -> {});
         CompletableFuture<Void> enough = new CompletableFuture<>();
         rig.replicaThread.post(() -> again(enough));
@@ -103,7 +103,7 @@ class DrivenReplicaThreadTest {
 
     /** Its next tick is in an hour: only what is posted wakes it. */
     @Test
-    void whatIsPostedWakesIt() throws Exception {
+    void aPostedTaskWakesTheThread() throws Exception {
         rig.start(() -> {});
         for (int i = 0; i < 1_000; i++) {
             int sent = i;
@@ -115,7 +115,7 @@ class DrivenReplicaThreadTest {
 
     /** As does whoever embeds a server and is told of its failure there. */
     @Test
-    void itMayEndAllThatItDrives() throws Exception {
+    void theThreadCanStopItselfAndCloseItsPort() throws Exception {
         rig.start(() -> {});
         CompletableFuture<Boolean> closed = new CompletableFuture<>();
         rig.replicaThread.post(() -> {
@@ -136,7 +136,7 @@ class DrivenReplicaThreadTest {
     }
 
     @Test
-    void aThreadThatWasNeverStartedClosesWhatItWouldHaveDriven() throws Exception {
+    void theLoopOfAThreadThatWasNeverStartedCanBeClosed() throws Exception {
         PeerLoop other = new PeerLoop();
         Rig neverStarted = new Rig(tree -> {}, other);
         neverStarted.replicaThread.stop();
@@ -145,7 +145,7 @@ class DrivenReplicaThreadTest {
     }
 
     @Test
-    void itGoesOnWhileAReaderIsInsideAndAppliesWhenThatLeaves() throws Exception {
+    void theThreadKeepsServingWhileAReaderHoldsTheLockAndAppliesAfterwards() throws Exception {
         Semaphore applied = new Semaphore(0);
         rig.start(applied::release);
         List<Submission> open = List.of(new Submission.OpenSession(new ClientConnection() {}, 10_000));

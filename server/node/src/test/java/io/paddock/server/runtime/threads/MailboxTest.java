@@ -48,7 +48,7 @@ class MailboxTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatWasPostedBeforeThereWasAnOwnerIsTaken(Owner kind) throws InterruptedException {
+    void anEntryPostedBeforeTheMailboxHasAnOwnerIsDelivered(Owner kind) throws InterruptedException {
         Mailbox<int[]> mailbox = mailbox(kind);
         mailbox.post(new int[] {1});
         assertThat(mailbox.isEmpty()).isFalse();
@@ -67,7 +67,7 @@ class MailboxTest {
 
     @ParameterizedTest
     @EnumSource
-    void awaitingNothingForNoTimeReturns(Owner kind) throws InterruptedException {
+    void awaitOnAnEmptyMailboxReturnsIfNoTimeIsLeft(Owner kind) throws InterruptedException {
         Mailbox<int[]> mailbox = mailbox(kind);
         AtomicInteger returned = new AtomicInteger();
         asOwner(() -> {

@@ -73,7 +73,7 @@ class TreeReadWriteLockTest {
     }
 
     @Test
-    void readersAreInsideTogether() {
+    void readersHoldTheLockConcurrently() {
         Reader one = new Reader("one");
         Reader two = new Reader("two");
         await(one.inside);
@@ -107,7 +107,7 @@ class TreeReadWriteLockTest {
     }
 
     @Test
-    void aReaderThatComesBehindAWaitingWriterDoesNotPassIt() throws InterruptedException {
+    void aLaterReaderDoesNotOvertakeAWaitingWriter() throws InterruptedException {
         Reader inside = new Reader("inside");
         await(inside.inside);
         Thread writer = writer("writer");
@@ -122,7 +122,7 @@ class TreeReadWriteLockTest {
     }
 
     @Test
-    void aWriterThatDoesNotWaitKeepsItsPlaceAndIsCalled() throws InterruptedException {
+    void aFailedTryLockKeepsTheWritersPlaceAndWakesItLater() throws InterruptedException {
         Reader inside = new Reader("inside");
         await(inside.inside);
         CountDownLatch called = new CountDownLatch(1);

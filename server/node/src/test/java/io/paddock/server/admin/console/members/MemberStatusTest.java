@@ -27,7 +27,7 @@ class MemberStatusTest {
             """;
 
     @Test
-    void aServerIsUnderstoodByItsAnswerToSrvr() {
+    void theStatusIsParsedFromTheSrvrResponse() {
         assertThat(StatusParser.srvr(SRVR).isPaddock()).isFalse();
         assertThat(MemberStatus.of(REMOTE, StatusParser.srvr(SRVR), null, 7))
                 .isEqualTo(new MemberStatus(REMOTE, "follower", 0x30000002aL, 1203, "3.9.5", null, 7));

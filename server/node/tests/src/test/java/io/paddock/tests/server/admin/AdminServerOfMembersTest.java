@@ -72,7 +72,7 @@ class AdminServerOfMembersTest {
     }
 
     @Test
-    void membersTellTheSameOfTheirEnsemble() throws IOException {
+    void paddockAndZooKeeperDescribeTheirEnsembleAlike() throws IOException {
         try (TestEnsemble ensemble =
                 TestEnsemble.of(directory, MEMBERS, 0, AdminServerOfMembersTest::withAdminServer)) {
             ensemble.start(Duration.ofSeconds(60));

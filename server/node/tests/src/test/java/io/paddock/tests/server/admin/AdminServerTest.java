@@ -124,7 +124,7 @@ class AdminServerTest {
                 "nope",
                 "ruok/"
             })
-    void aCommandHasApachesKeysAndTypesInApachesOrder(String command) throws IOException {
+    void aCommandHasZooKeepersKeysAndTypesInTheSameOrder(String command) throws IOException {
         assertThat(AdminHttp.shape(ours.fields(command))).isEqualTo(AdminHttp.shape(apache.fields(command)));
     }
 
@@ -134,29 +134,29 @@ class AdminServerTest {
                 "conf", "config", "crst", "cons", "env", "envi", "gtmk", "icfg", "isro", "lsnp", "lead", "mntr", "orst",
                 "obsr", "srvr", "stmk", "srst", "stat", "sysp", "wchs", "wchc", "wchp"
             })
-    void aCommandIsAnsweredUnderItsShortNameToo(String alias) throws IOException {
+    void aCommandWorksUnderItsAlias(String alias) throws IOException {
         assertThat(ours.fields(alias).get("command"))
                 .isEqualTo(apache.fields(alias).get("command"));
     }
 
     @Test
-    void theMonitorCommandHasEveryMetricOfApachesWithItsType() throws IOException {
+    void theMonitorCommandHasEveryZooKeeperMetricWithItsType() throws IOException {
         assertThat(types(ours.fields("monitor"))).containsAllEntriesOf(types(apache.fields("monitor")));
     }
 
     @Test
-    void theListOfCommandsIsApaches() throws IOException {
+    void theListOfCommandsMatchesZooKeepers() throws IOException {
         assertThat(ours.get("").body()).isEqualTo(apache.get("").body());
     }
 
     @Test
-    void anAnswerIsLaidOutAsApaches() throws IOException {
+    void aResponseIsFormattedLikeZooKeepers() throws IOException {
         assertThat(ours.get("/watches").body().replaceAll("\\d{9,}", "#"))
                 .isEqualTo(apache.get("/watches").body().replaceAll("\\d{9,}", "#"));
     }
 
     @Test
-    void whatIsToldIsTrue() throws IOException {
+    void responsesMatchTheStateOfTheServer() throws IOException {
         JsonNode statistics = ours.fields("srvr");
         assertThat(statistics.get("node_count").asInt()).isEqualTo(7);
         assertThat(statistics.at("/server_stats/last_processed_zxid").asLong()).isEqualTo(303);
@@ -170,7 +170,7 @@ class AdminServerTest {
     }
 
     @Test
-    void apachesServerRestoresASnapshotOfOurs() throws IOException {
+    void zooKeeperRestoresAPaddockSnapshot() throws IOException {
         HttpRequest take = HttpRequest.newBuilder(URI.create(ours.url + "/snapshot"))
                 .header("Authorization", "digest any:body")
                 .build();
@@ -195,7 +195,7 @@ class AdminServerTest {
     }
 
     @Test
-    void passwordsAreHiddenFromWhoeverReachesThePort() throws IOException {
+    void systemPropertiesAndTheConfigurationHidePasswords() throws IOException {
         ServerSetup setup = ServerSetup.of(Installation.underTest(), directory.resolve("secretive"))
                 .adminServer(0)
                 .config("ssl.quorum.keyStore.password", "hush-hush");
@@ -210,7 +210,7 @@ class AdminServerTest {
     }
 
     @Test
-    void aTakenPortIsOneWarningAndClientsAreServed() throws IOException {
+    void aPortInUseLogsOneWarningAndClientsAreServed() throws IOException {
         String port = Integer.toString(URI.create(ours.url).getPort());
         ServerSetup setup = ServerSetup.of(Installation.paddock(), directory.resolve("second"))
                 .config("admin.enableServer", "true")

@@ -91,7 +91,7 @@ class RestoreTest {
 
     @ParameterizedTest(name = "as the only member of an ensemble: {0}")
     @ValueSource(booleans = {false, true})
-    void aServerGoesBackStaysThereAndKeepsWhatItHad(boolean member) throws IOException {
+    void aRestoreSurvivesARestartAndKeepsThePreviousStateAsASnapshot(boolean member) throws IOException {
         try (ServerProcess server = member
                 ? setup(Installation.underTest(), "server").soleVoter().start()
                 : start(Installation.underTest(), "server")) {
@@ -155,7 +155,7 @@ class RestoreTest {
     }
 
     @Test
-    void aSnapshotOfApachesIsRestoredAndWhatIsNoneChangesNothing() throws IOException {
+    void aZooKeeperSnapshotIsRestoredAndAnInvalidOneChangesNothing() throws IOException {
         byte[] snapshot;
         try (ServerProcess apache = start(Installation.apache(), "apache");
                 RawClient client = RawClient.session(apache.port())) {

@@ -98,7 +98,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void theTreeFollowsWhatOthersDo() throws IOException {
+    void theTreeShowsChangesByOtherClients() throws IOException {
         create("/live", "first");
         browser.sees(ROWS, "live");
         go("/live");
@@ -180,7 +180,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void aFolderWithManyChildrenShowsThoseThatAreLookedAt() throws Exception {
+    void aZnodeWithManyChildrenRendersOnlyTheVisibleRows() throws Exception {
         create("/large", "");
         server.createAll(
                 "/large",
@@ -205,7 +205,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void whatIsInAZnodeIsShownAndNeverRuns() throws IOException {
+    void markupInAZnodeIsShownAsTextAndNeverRuns() throws IOException {
         String attack = "<img src=x onerror=\"document.title='run'\"><script>document.title='run'</script>";
         create("/<b>bold<b>", attack);
         browser.value("location.hash = '#tree:' + encodeURI('/<b>bold<b>')");
@@ -222,7 +222,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void whoHasLoggedInEditsAndIsAskedBeforeSomethingIsDeleted() throws IOException {
+    void anAuthenticatedUserCanEditAndMustConfirmADelete() throws IOException {
         create("/edit", "before");
         create("/edit/below", "");
         go("/edit");
@@ -281,7 +281,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void noMoreIsDeletedThanTheQuestionSaid() throws IOException {
+    void aDeleteRemovesNoMoreThanTheUserConfirmed() throws IOException {
         create("/growing", "seed");
         go("/growing");
         browser.sees(DETAILS, "seed");

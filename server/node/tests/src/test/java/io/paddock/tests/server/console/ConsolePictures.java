@@ -43,7 +43,7 @@ class ConsolePictures {
     }
 
     @Test
-    void takeThem() throws Exception {
+    void takeScreenshots() throws Exception {
         Files.createDirectories(pictures);
         ConsoleEnsemble ensemble = new ConsoleEnsemble(directory, 0, (server, id) -> {});
         RawClient client = RawClient.session(ensemble.clientPort(1));

@@ -60,7 +60,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aPageIsToldWhatOthersChange() throws Exception {
+    void aPageIsNotifiedOfChangesByOtherClients() throws Exception {
         try (RawClient client = server.client();
                 Page page = new Page(server.url())) {
             client.call(Op.CREATE, Requests.create("/seen", "one".getBytes(StandardCharsets.UTF_8), 0));
@@ -80,7 +80,7 @@ class ConsoleTest {
     }
 
     @Test
-    void onlyWhoHasLoggedInChangesSomethingAndOnlyWhatItsAccessListAllows() throws Exception {
+    void aChangeNeedsAuthenticationAndObeysAcls() throws Exception {
         try (RawClient client = server.client();
                 Page page = new Page(server.url())) {
             client.call(Op.CREATE, Requests.create("/mine", null, 0));
@@ -121,7 +121,7 @@ class ConsoleTest {
     }
 
     @Test
-    void thePageIsASessionThatEndsWithIt() throws Exception {
+    void aPageHasASessionThatClosesWithIt() throws Exception {
         String id;
         try (Page page = new Page(server.url())) {
             id = page.session();
@@ -141,7 +141,7 @@ class ConsoleTest {
     }
 
     @Test
-    void itShowsWhoAsksForWhat() throws Exception {
+    void theActivityViewShowsTheBusiestPath() throws Exception {
         try (RawClient client = server.client();
                 Page page = new Page(server.url())) {
             client.call(Op.CREATE, Requests.create("/busy", null, 0));
@@ -179,8 +179,8 @@ class ConsoleTest {
             POST | /console/api/data     | Host: localhost¶X-Paddock-Console: a¶Content-Length: 9000         | 413 | 8192 bytes
             OPTIONS | /console/api/data  | Host: localhost¶Origin: http://evil.example                       | 403 | Only the console itself
             """)
-    void whatDoesNotComeFromThePageIsRefused(String method, String path, String headers, int status, String text)
-            throws IOException {
+    void aRequestThatDoesNotComeFromThePageIsRefused(
+            String method, String path, String headers, int status, String text) throws IOException {
         assertThat(raw(request(method + " " + path, headers.split("¶", -1))))
                 .startsWith("HTTP/1.1 " + status + " ")
                 .containsIgnoringCase(text);
@@ -207,7 +207,7 @@ class ConsoleTest {
     }
 
     @Test
-    void tooManyPagesAreTurnedAway() throws Exception {
+    void pagesAboveTheLimitAreRefused() throws Exception {
         List<Page> pages = new ArrayList<>();
         try {
             for (int i = 0; i < 32; i++) {

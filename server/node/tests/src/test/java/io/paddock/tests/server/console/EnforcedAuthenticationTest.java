@@ -22,7 +22,7 @@ class EnforcedAuthenticationTest {
     private static final String DIGEST = "Host: localhost¶X-Paddock-Console: a¶Authorization: digest any:thing";
 
     @Test
-    void anotherSchemeThanTheEnforcedOneOpensNothing() throws IOException {
+    void aSchemeOtherThanTheEnforcedOneGivesNoAccessToZnodes() throws IOException {
         try (ConsoleServer server = new ConsoleServer(X509_ENFORCED)) {
             for (String line : ConsoleServer.ZNODE_ROUTES) {
                 assertThat(server.http(line, DIGEST))

@@ -83,7 +83,7 @@ class HttpsTest {
     }
 
     @Test
-    void onePortTakesBoth() throws Exception {
+    void portUnificationServesHttpAndHttps() throws Exception {
         try (ConsoleServer server = server("admin.portUnification=true")) {
             HttpResponse<String> encrypted = ask(server, "https", null);
             assertThat(encrypted.body()).contains("\"ruok\"");
@@ -96,7 +96,7 @@ class HttpsTest {
     }
 
     @Test
-    void whereTlsIsForcedNothingElseIsAnswered() throws Exception {
+    void forcedHttpsRefusesPlaintextAndClientsWithoutACertificate() throws Exception {
         try (ConsoleServer server = server("admin.forceHttps=true", "admin.needClientAuth=true")) {
             Path own = authority.keyStore("operator.p12", TestAuthority.localhost("CN=operator"));
             assertThat(ask(server, "https", own).body()).contains("\"ruok\"");
@@ -106,7 +106,7 @@ class HttpsTest {
     }
 
     @Test
-    void aCertificateOpensEverythingIfItsSubjectMay() throws Exception {
+    void aCertificateAuthorizesASnapshotIfTheRootAclAllowsItsSubject() throws Exception {
         try (ConsoleServer server = server(
                 "admin.forceHttps=true",
                 "admin.needClientAuth=true",
@@ -226,7 +226,7 @@ class HttpsTest {
     }
 
     @Test
-    void aBrowserLogsInByItsCertificateButNotForAnotherSite() throws Exception {
+    void aBrowserAuthenticatesByItsCertificateButNotForAnotherSite() throws Exception {
         assumeTrue(Browser.isInstalled() && BrowserCertificate.hasTools(), "needs Chromium and libnss3-tools");
         Path own = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
         Path ann = authority.keyStore("ann.p12", TestAuthority.localhost("CN=ann"));

@@ -39,7 +39,7 @@ class MemberBeansTest {
     }
 
     @Test
-    void eachRoleHasApachesNamesAttributesAndOperations() throws IOException, JMException {
+    void eachRoleHasZooKeepersNamesAttributesAndOperations() throws IOException, JMException {
         Map<String, String> apaches = new TreeMap<>();
         try (TestEnsemble ensemble = ensemble(Installation.apache(), "apache")) {
             apaches.putAll(shapesByRole(ensemble));

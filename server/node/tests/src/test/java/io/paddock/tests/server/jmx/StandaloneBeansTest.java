@@ -96,7 +96,7 @@ class StandaloneBeansTest {
     }
 
     @Test
-    void aToolThatAttachesFindsThemWhereJavaHandlesNoSignals() throws Exception {
+    void anAttachingToolFindsTheBeansWhenJavaHandlesNoSignals() throws Exception {
         try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory.resolve("no-signals"))
                 .jvm("-Xrs")
                 .start()) {
@@ -131,7 +131,7 @@ class StandaloneBeansTest {
     }
 
     @Test
-    void eachHasApachesNameAttributesAndOperations() throws IOException, JMException {
+    void eachBeanHasZooKeepersNameAttributesAndOperations() throws IOException, JMException {
         assertThat(shapes(ObservedMBean.ask(ours, ObservedMBean::all)))
                 .containsExactlyEntriesOf(shapes(ObservedMBean.ask(apache, ObservedMBean::all)))
                 .hasSize(3);
@@ -144,7 +144,7 @@ class StandaloneBeansTest {
     }
 
     @Test
-    void whatCanBeSetThereCanBeSetHereOrTheManualNamesIt() throws IOException, JMException {
+    void writableAttributesAreASubsetOfZooKeepersAndTheManualNamesThemAll() throws IOException, JMException {
         List<String> here = writable(ours);
         List<String> there = writable(apache);
 
@@ -164,7 +164,7 @@ class StandaloneBeansTest {
     }
 
     @Test
-    void theirValuesAreApaches() throws IOException, JMException {
+    void attributeValuesMatchZooKeepers() throws IOException, JMException {
         Map<String, ObservedMBean> apaches = ObservedMBean.ask(apache, ObservedMBean::all);
         ObservedMBean.ask(ours, ObservedMBean::all)
                 .forEach((name, bean) ->
@@ -178,7 +178,7 @@ class StandaloneBeansTest {
     }
 
     @Test
-    void whatIsToldOfAConnectionIsTrue() throws IOException, JMException {
+    void aConnectionBeanMatchesItsSession() throws IOException, JMException {
         Map<String, Object> values =
                 ObservedMBean.ask(ours, ObservedMBean::all).get(CONNECTION).values();
         assertThat(values).containsEntry("EphemeralNodes", List.of("/eph")).containsEntry("LastOperation", "GETD");
@@ -187,7 +187,7 @@ class StandaloneBeansTest {
     }
 
     @Test
-    void anOperatorEndsASession() throws IOException, JMException {
+    void anOperatorTerminatesASession() throws IOException, JMException {
         try (RawClient victim = RawClient.session(ours.port())) {
             victim.call(Op.CREATE, Requests.create("/victim", null, 1));
             String name = "org.apache.ZooKeeperService:name0=StandaloneServer_port" + ours.port()

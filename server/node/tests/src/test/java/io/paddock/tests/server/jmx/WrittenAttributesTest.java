@@ -65,7 +65,7 @@ class WrittenAttributesTest {
     }
 
     @Test
-    void aLimitOnConnectionsLeavesThoseThatAreThere() throws Exception {
+    void aNewConnectionLimitKeepsExistingConnections() throws Exception {
         try (RawClient first = RawClient.session(server.port())) {
             set("MaxClientCnxnsPerHost", 1);
             try (RawClient second = RawClient.open(server.port())) {
@@ -90,7 +90,7 @@ class WrittenAttributesTest {
     }
 
     @Test
-    void largeRequestsAreLimitedOnConnectionsOfBefore() throws Exception {
+    void aNewLargeRequestLimitAppliesToExistingConnections() throws Exception {
         try (RawClient client = RawClient.session(server.port())) {
             set("LargeRequestMaxBytes", 500_000);
             for (int i = 0; i < 100; i++) { // Each may be in work while what is large changes.
@@ -107,7 +107,7 @@ class WrittenAttributesTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedWithWhatWasExpected() throws Exception {
+    void anInvalidValueIsRefusedWithTheExpectedRange() throws Exception {
         assertThatThrownBy(() -> set("MaxBatchSize", -1))
                 .isInstanceOf(InvalidAttributeValueException.class)
                 .hasMessage("MaxBatchSize cannot be -1: expected an int, 0 or more.");

@@ -21,7 +21,7 @@ class BulkImportTest {
     private static final int WRITES = 400;
 
     @Test
-    void theServerTakesItAtItsOwnPace(@TempDir Path directory) throws IOException {
+    void backpressureLetsAnImportLargerThanTheHeapSucceed(@TempDir Path directory) throws IOException {
         byte[] data = new byte[500_001];
         try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory)
                         .jvm("-Xmx96m")

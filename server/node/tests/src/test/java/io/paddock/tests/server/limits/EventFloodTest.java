@@ -39,7 +39,7 @@ class EventFloodTest {
     }
 
     @Test
-    void everyWatcherGetsAllThoughNoFurtherRequestComes() throws IOException {
+    void everyWatcherGetsAllEventsWithoutAFurtherRequest() throws IOException {
         try (ServerProcess server = start("-Xmx512m");
                 RawClient writer = RawClient.session(server.port())) {
             flood(server, writer, 20);
@@ -52,7 +52,7 @@ class EventFloodTest {
     }
 
     @Test
-    void moreEventsThanTheHeapHoldsDoNotEndTheServer() throws IOException {
+    void moreEventsThanTheHeapHoldsDoNotCrashTheServer() throws IOException {
         try (ServerProcess server = start("-Xmx128m");
                 RawClient writer = RawClient.session(server.port())) {
             flood(server, writer, 200);

@@ -73,7 +73,7 @@ class ReplyFloodTest {
     }
 
     @Test
-    void allAreAnsweredInTheEnd() throws Exception {
+    void everyClientEventuallyGetsItsResponses() throws Exception {
         try (ServerProcess server = start("-Xmx64m");
                 RawClient other = RawClient.session(server.port())) {
             flood(server, other, READERS);
@@ -84,7 +84,7 @@ class ReplyFloodTest {
     }
 
     @Test
-    void soAreThoseThatComeBackAndHaveMissedMuch() throws Exception {
+    void everyReconnectingClientEventuallyGetsItsMissedEvents() throws Exception {
         try (ServerProcess server = start("-Xmx64m");
                 RawClient other = RawClient.session(server.port())) {
             missMuch(other);
@@ -106,7 +106,7 @@ class ReplyFloodTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx64m", "-Xmx1g -XX:MaxDirectMemorySize=64m"})
-    void clientsThatTakeNothingMakeWayForOthers(String memory) throws IOException {
+    void clientsThatStopReadingAreDisconnectedSoThatOthersAreServed(String memory) throws IOException {
         try (ServerProcess server = start(memory.split(" ", -1));
                 RawClient other = RawClient.session(server.port())) {
             flood(server, other, FILL_THE_ROOM);

@@ -37,8 +37,8 @@ class DnsCacheTimeTest {
             server  | -Djava.security.properties=OWN                                | -1 5
             library | -                                                             | 30 10
             """)
-    void programsForgetNamesSoonUnlessTheOperatorSaysOtherwiseAndLibrariesChangeNothing(
-            String who, String flags, String seconds) throws Exception {
+    void programsShortenTheDnsCacheUnlessItIsConfiguredAndLibrariesDoNot(String who, String flags, String seconds)
+            throws Exception {
         Path own = Files.writeString(
                 directory.resolve("own"), "networkaddress.cache.ttl=-1\nnetworkaddress.cache.negative.ttl=5\n");
         List<String> options = flags == null

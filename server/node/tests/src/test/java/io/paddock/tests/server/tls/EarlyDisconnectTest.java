@@ -53,7 +53,7 @@ class EarlyDisconnectTest {
         "true,true,knock half closed",
         "false,true,knock half closed"
     })
-    void whatCameBeforeTheEndIsHeardBeforeIt(boolean preferEpoll, boolean halfClosure, String expected)
+    void dataSentBeforeADisconnectIsDeliveredFirst(boolean preferEpoll, boolean halfClosure, String expected)
             throws Exception {
         TlsSettings settings = settings();
         LiveTls tls = LiveTls.forServers(settings, (certificate, host) -> hungUp.join());

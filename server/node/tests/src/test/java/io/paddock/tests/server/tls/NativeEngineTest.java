@@ -53,7 +53,7 @@ class NativeEngineTest {
     }
 
     @Test
-    void itLetsInWhomJavaLetsInAndTakesUpNewFiles() throws Exception {
+    void theNativeEngineAcceptsTheSameClientsAsTheJdkAndReloadsStores() throws Exception {
         setup.setup.config("ssl.clientHostnameVerification", "true");
         try (ServerProcess server = setup.setup.start();
                 Client client = open()) {
@@ -85,7 +85,7 @@ class NativeEngineTest {
     }
 
     @Test
-    void whereItWouldSpeakASuiteThatIsNotEnabledJavaEncrypts() throws Exception {
+    void theJdkEngineIsUsedIfTheNativeOneWouldAllowADisabledCipherSuite() throws Exception {
         setup.setup.config("ssl.ciphersuites", "TLS_AES_256_GCM_SHA384");
         try (ServerProcess server = setup.setup.start();
                 Client client = open()) {

@@ -29,7 +29,7 @@ class PaddockClientOverTlsTest {
     private Path folder;
 
     @Test
-    void oneServerTakesTlsAndPlainClientsAndTellsWhoIsWrong() throws Exception {
+    void oneServerAcceptsTlsAndPlaintextClientsAndExplainsFailedHandshakes() throws Exception {
         SecureServer setup = SecureServer.below(folder);
         setup.setup.config("client.portUnification", "true");
         Path trusted = setup.authority.trustStore("trusted.pem");
@@ -89,7 +89,7 @@ class PaddockClientOverTlsTest {
     }
 
     @Test
-    void aClientMayBeKnownByAnAlternativeName() throws Exception {
+    void aClientCanBeIdentifiedByASubjectAlternativeName() throws Exception {
         SecureServer setup = SecureServer.below(folder);
         setup.setup
                 .config("ssl.x509.clientCertIdType", "SAN")
@@ -118,7 +118,7 @@ class PaddockClientOverTlsTest {
     }
 
     @Test
-    void aClientSaysWhatIsWrongWithTheCertificateOfItsServer() throws Exception {
+    void aClientExplainsWhyItRejectsTheServersCertificate() throws Exception {
         SecureServer setup = SecureServer.below(folder);
         setup.setup.config("ssl.clientAuth", "none");
         Tls tls = Tls.trusting(setup.authority.trustStore("trusted.pem"), "");

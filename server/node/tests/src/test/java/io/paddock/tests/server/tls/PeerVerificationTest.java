@@ -74,7 +74,7 @@ class PeerVerificationTest {
 
     @ParameterizedTest(name = "certificate for {0}, names of addresses count: {1}")
     @CsvSource({"127.0.0.1, false, true", "localhost, true, true", "localhost, false, false", "10.1.1.1, true, false"})
-    void aClientMayHaveToComeFromTheHostThatItsCertificateNames(String host, String reverse, boolean isLetIn)
+    void clientHostnameVerificationChecksTheClientsAddress(String host, String reverse, boolean isLetIn)
             throws Exception {
         server.put("ssl.clientHostnameVerification", "true");
         server.put("ssl.allowReverseDnsLookup", reverse);
@@ -93,7 +93,7 @@ class PeerVerificationTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "false, false"})
-    void aServerThatIsCalledByItsAddressMayHaveOnlyItsNameInTheCertificate(String reverse, boolean isLetIn)
+    void aServerAddressMatchesANameInTheCertificateOnlyWithReverseDns(String reverse, boolean isLetIn)
             throws Exception {
         show(server, new CertificateBuilder().subject("CN=server").addSanDnsName("localhost"));
         client.put("ssl.allowReverseDnsLookup", reverse);
@@ -103,7 +103,7 @@ class PeerVerificationTest {
     }
 
     @Test
-    void anAuthorityIsAskedWhetherItHasRevokedACertificate() throws Exception {
+    void ocspRejectsARevokedCertificate() throws Exception {
         server.put("ssl.ocsp", "true");
         try (OcspResponder responder = new OcspResponder(authority.bundle())) {
             CertificateBuilder named = responder.namedIn(new CertificateBuilder().subject("CN=client"));
@@ -120,7 +120,7 @@ class PeerVerificationTest {
 
     /** Certificates are looked up in lists as well where nobody names the authorities but the platform. */
     @Test
-    void authoritiesOfThePlatformMayHaveRevokedACertificateToo() throws Exception {
+    void revocationListsApplyWithThePlatformsTrustStore() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(authority.bundle());
         X509Bundle revoked = authority.issue(new CertificateBuilder()
@@ -207,7 +207,7 @@ class PeerVerificationTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"hostnameVerification", "clientHostnameVerification", "allowReverseDnsLookup", "crl", "ocsp"})
-    void aCheckIsNotSwitchedOffByAWordThatMeansNothing(String key) {
+    void anInvalidBooleanDoesNotDisableACheck(String key) {
         server.put("ssl." + key, "yes");
         assertThatThrownBy(() -> context(server)).hasMessageContaining("ssl." + key + "; expected true or false");
     }
@@ -220,7 +220,7 @@ class PeerVerificationTest {
         "ciphersuites, TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, 0",
         "ciphersuites, TLS_AES_256_GCM_SHA384, 0"
     })
-    void versionsAndSuitesWithWhichNobodyCouldConnectAreAProblem(String key, String value, int problems)
+    void protocolsAndCipherSuitesThatNoClientCouldUseAreReported(String key, String value, int problems)
             throws TlsProblem {
         server.put("ssl." + key, value);
         assertThat(TlsContext.problems(TlsSettings.read("ssl.", server::get, false)))

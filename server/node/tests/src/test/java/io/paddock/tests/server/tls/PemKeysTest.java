@@ -55,7 +55,7 @@ class PemKeysTest {
 
     @ParameterizedTest
     @EnumSource(names = {"rsa2048", "ecp256", "ecp384"})
-    void theKeyMayStandBeforeOrAfterTheChain(Algorithm algorithm) throws Exception {
+    void theKeyMayPrecedeOrFollowTheChain(Algorithm algorithm) throws Exception {
         X509Bundle own = issue(algorithm);
         String key = pem(own.getKeyPair().getPrivate());
         assertThat(key).containsPattern("BEGIN (RSA|EC) PRIVATE KEY");
@@ -66,7 +66,7 @@ class PemKeysTest {
     }
 
     @Test
-    void theCurveMayStandInTheKeyAndInABlockOfItsOwn() throws Exception {
+    void theCurveMayAppearInTheKeyAndInASeparateBlock() throws Exception {
         X509Bundle own = issue(Algorithm.ecp256);
         PrivateKeyInfo info =
                 PrivateKeyInfo.getInstance(own.getKeyPair().getPrivate().getEncoded());

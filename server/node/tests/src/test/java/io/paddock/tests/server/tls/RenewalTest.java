@@ -37,7 +37,7 @@ class RenewalTest {
     private Path folder;
 
     @Test
-    void newFilesAreTakenUpWhenTheyAreWholeAndBrokenOnesChangeNothing() throws Exception {
+    void completeNewStoresAreReloadedAndBrokenOnesAreIgnored() throws Exception {
         SecureServer setup = SecureServer.below(folder, "server.pem", "authority.pem");
         setup.setup.config("ssl.clientAuth", "none");
         Path inForce = folder.resolve("stores/server.pem");

@@ -24,7 +24,7 @@ class RevocationTest {
     private Path folder;
 
     @Test
-    void aClientWhoseCertificateWasRevokedIsNotLetIn() throws Exception {
+    void aClientWithARevokedCertificateIsRefused() throws Exception {
         SecureServer setup = SecureServer.below(folder);
         setup.setup.config("ssl.crl", "true");
         RevocationServer lists = RevocationServer.getInstance();

@@ -51,7 +51,7 @@ class StoresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jks", "p12", "pem"})
-    void everyKindOfStoreHoldsKeysAndThoseWhoAreTrusted(String type) throws Exception {
+    void everyStoreTypeWorksAsKeyStoreAndTrustStore(String type) throws Exception {
         useKeyStore(authority.keyStore("own." + type, new CertificateBuilder().subject("CN=me")));
         keys.put(
                 "ssl.trustStore.location",
@@ -64,7 +64,7 @@ class StoresTest {
     }
 
     @Test
-    void aStoreForWhichJavaHasNoProviderIsNamedUntilItHasOne() throws Exception {
+    void aStoreTypeIsReportedUntilItsSecurityProviderIsInstalled() throws Exception {
         useKeyStore(authority.keyStore("own.bcfks", new CertificateBuilder().subject("CN=me")));
         assertThat(problems()).singleElement().asString().contains("no security provider for stores of type BCFKS");
         BouncyCastleProvider provider = new BouncyCastleProvider();
@@ -138,7 +138,7 @@ class StoresTest {
     }
 
     @Test
-    void whatIsWrongWithAStoreIsSaidWithARemedyAndWithoutSecrets() throws Exception {
+    void aStoreErrorHasAdviceAndNoSecrets() throws Exception {
         X509Bundle identity = authority.issue(new CertificateBuilder().subject("CN=me"));
         Path store = authority.keyStore("own.pem", identity);
         String whole = Files.readString(store);
@@ -170,7 +170,7 @@ class StoresTest {
         "0:0:0:0:0:0:0:1, true",
         "common, false"
     })
-    void aCertificateIsForTheHostsThatItNames(String host, boolean isNamed) {
+    void aCertificateMatchesTheHostsThatItNames(String host, boolean isNamed) {
         X509Bundle certificate = authority.issue(new CertificateBuilder()
                 .subject("CN=common")
                 .addSanDnsName("zk1.example.com")
@@ -182,7 +182,7 @@ class StoresTest {
 
     @ParameterizedTest
     @CsvSource({"a.example.com, true", "a.b.example.com, false", "example.com, false", ".example.com, false"})
-    void theCommonNameCountsIfNoOtherNameDoesAndAStarIsOneLabel(String host, boolean isNamed) {
+    void theCommonNameIsTheFallbackAndAWildcardMatchesOneLabel(String host, boolean isNamed) {
         X509Bundle certificate = authority.issue(new CertificateBuilder().subject("CN=*.example.com,O=Ops"));
         assertThat(CertificateNames.of(certificate.getCertificate()).include(host))
                 .isEqualTo(isNamed);

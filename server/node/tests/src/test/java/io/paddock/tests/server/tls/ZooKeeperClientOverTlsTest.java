@@ -36,7 +36,8 @@ class ZooKeeperClientOverTlsTest {
 
     @ParameterizedTest
     @CsvSource({"p12, TLSv1.3", "jks, TLSv1.2", "pem, TLSv1.3"})
-    void itIsServedWithStoresOfEveryKindAndKnownByItsCertificate(String type, String protocol) throws Exception {
+    void theClientConnectsWithEveryStoreTypeAndIsIdentifiedByItsCertificate(String type, String protocol)
+            throws Exception {
         SecureServer setup = SecureServer.below(folder, "server." + type, "authority." + type);
         Path own = setup.authority.keyStore(
                 "client." + type, new CertificateBuilder().subject("CN=al ice,OU=Dev\\,Ops,O=My Org,C=DE"));
@@ -52,7 +53,7 @@ class ZooKeeperClientOverTlsTest {
     }
 
     @Test
-    void theSuperUserIsKnownByTheSubjectOfItsCertificate() throws Exception {
+    void theSuperUserIsIdentifiedByTheSubjectOfItsCertificate() throws Exception {
         SecureServer setup = SecureServer.below(folder);
         setup.setup.config("X509AuthenticationProvider.superUser", "CN=root,O=Ops");
         Path trusted = setup.authority.trustStore("authority.pem");
