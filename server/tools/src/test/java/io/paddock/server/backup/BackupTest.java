@@ -60,7 +60,7 @@ class BackupTest {
     }
 
     @Test
-    void theSecondCallTakesOnlyWhatIsNew() throws IOException {
+    void theSecondBackupCopiesOnlyNewTransactions() throws IOException {
         server.create(5);
         assertThat(take().out())
                 .startsWith("Began ")
@@ -78,7 +78,7 @@ class BackupTest {
     }
 
     @Test
-    void whatNobodyHasCommittedIsNotTaken() throws IOException {
+    void uncommittedTransactionsAreNotBackedUp() throws IOException {
         server.create(9);
         call(server.directories, "0x7", "take", backups);
         assertThat(call(server.directories, "", "list", backups).out()).contains(" to 0x7 (");
@@ -86,7 +86,7 @@ class BackupTest {
     }
 
     @Test
-    void anotherHistoryIsNotPutBehindTheFirst() throws IOException {
+    void aDifferentHistoryStartsANewBackup() throws IOException {
         server.create(5);
         take();
         History other = new History(folder.resolve("other"));
@@ -97,7 +97,7 @@ class BackupTest {
     }
 
     @Test
-    void anotherBackupBeginsWhenTheServerHasRemovedWhatComesNext() throws IOException {
+    void aNewBackupStartsWhenTheServerHasPurgedTheNextTransactions() throws IOException {
         server.create(5);
         take();
         server.create(2);
@@ -134,7 +134,7 @@ class BackupTest {
 
     @ParameterizedTest
     @ValueSource(longs = {3, 5, 6, 9, 0x100000002L})
-    void everyTransactionCanBeGoneBackTo(long zxid) throws IOException {
+    void aRestoreReachesEveryZxid(long zxid) throws IOException {
         fillWithTwoEpochs();
         Outcome restored = call(target, "", "restore", backups, "--zxid", Zxid.toHex(zxid));
         assertThat(restored.err()).isEmpty();
@@ -414,7 +414,7 @@ class BackupTest {
         "2026-01-01T01:00:00+01:00, 1",
         "2026-01-01T00:01:00Z, 4294967299"
     })
-    void everyTimeCanBeGoneBackTo(String time, long zxid) throws IOException {
+    void aRestoreReachesEveryPointInTime(String time, long zxid) throws IOException {
         fillWithTwoEpochs();
         assertThat(call(target, "", "restore", backups, "--time", time).out())
                 .contains(" znodes of " + Zxid.toHex(zxid) + ", ");
@@ -441,7 +441,7 @@ class BackupTest {
     }
 
     @Test
-    void sessionsEndAndEphemeralsGo() throws IOException {
+    void aRestoreClosesSessionsAndDeletesEphemerals() throws IOException {
         server.create(1).connect();
         take();
         assertThat(call(target, "", "restore", backups).out()).contains("and 1 ephemerals with them");
@@ -453,7 +453,7 @@ class BackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"missing", "changed", "added", "manifest", "none", "early", "late", "used"})
-    void whatCannotBeRestoredTouchesNothing(String flaw) throws IOException {
+    void aRefusedRestoreChangesNoFile(String flaw) throws IOException {
         server.create(5);
         server.snapshot();
         server.create(5);
@@ -509,7 +509,7 @@ class BackupTest {
     }
 
     @Test
-    void aBackupOfAnotherDatabaseIsRestoredOnlyIfThatIsSaid() throws IOException {
+    void aBackupOfAnotherDatabaseNeedsTheForeignOption() throws IOException {
         server.create(5);
         take();
         History living = new History(folder.resolve("target"));
@@ -535,7 +535,7 @@ class BackupTest {
 
     @ParameterizedTest
     @CsvSource({"data, acceptedEpoch", "txns, log.10000000001"})
-    void aRestoreWithWhichAServerHasRunIsHistory(String directory, String file) throws IOException {
+    void aRestoreGetsANewEpochIfAServerHasRunSinceTheLastRestore(String directory, String file) throws IOException {
         server.create(5);
         take();
         call(target, "", "restore", backups);
@@ -578,7 +578,7 @@ class BackupTest {
     }
 
     @Test
-    void aPartIsWrittenAsTheShellExportsIt() throws IOException {
+    void aSubtreeIsExportedInTheFormatOfTheShell() throws IOException {
         server.create(3);
         take();
         java.nio.file.Path file = folder.resolve("part.jsonl");

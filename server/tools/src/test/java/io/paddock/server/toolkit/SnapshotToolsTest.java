@@ -29,7 +29,7 @@ class SnapshotToolsTest {
     private Path folder;
 
     @Test
-    void aSnapshotWithAWrongSealIsShownAndCalledDamaged() throws IOException {
+    void aSnapshotWithAWrongChecksumIsShownAndReportedAsCorrupt() throws IOException {
         Path whole = ToolResult.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
         String expected = ToolResult.program(SnapshotToolkit::run, whole).out();
         byte[] bytes = Files.readAllBytes(whole);
@@ -42,7 +42,7 @@ class SnapshotToolsTest {
     }
 
     @Test
-    void aSnapshotThatIsCutOffIsCalledDamaged() throws IOException {
+    void aTruncatedSnapshotIsReportedAsCorrupt() throws IOException {
         Path cut = ToolResult.copy("snapshot-truncated/data/version-2/snapshot.34", folder);
         ToolResult look = ToolResult.program(SnapshotSummary::run, cut, "/", 1);
         assertThat(look.exitCode()).isEqualTo(1);
@@ -52,7 +52,7 @@ class SnapshotToolsTest {
     }
 
     @Test
-    void aZnodeThatIsNotThereIsNamed() throws IOException {
+    void aMissingZnodeIsNamed() throws IOException {
         Path snapshot = ToolResult.copy("snapshot-and-log/data/version-2/snapshot.34", folder);
         ToolResult look = ToolResult.program(SnapshotSummary::run, snapshot, "/nix", 1);
         assertThat(look).isEqualTo(new ToolResult(1, "", "There is no znode /nix in " + snapshot + "\n"));

@@ -58,7 +58,7 @@ class TxnLogToolkitTest {
     }
 
     @Test
-    void whoAnswersNoKeepsTheChecksum() throws IOException {
+    void answeringNoKeepsTheWrongChecksum() throws IOException {
         Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
         ToolResult repair = ToolResult.withAnswers("perhaps\nNo\n", TxnLogToolkit::run, "--recover", log);
         assertThat(repair.out())
@@ -70,7 +70,7 @@ class TxnLogToolkitTest {
 
     @ParameterizedTest
     @CsvSource({"abort, 0, Recovery aborted.", "'', 1, No answer on standard input."})
-    void aRepairThatIsBrokenOffLeavesNoFile(String answer, int exitCode, String message) throws IOException {
+    void anAbortedRepairLeavesNoFile(String answer, int exitCode, String message) throws IOException {
         Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
         ToolResult repair = ToolResult.withAnswers(answer, TxnLogToolkit::run, "-r", log);
         assertThat(repair.exitCode()).isEqualTo(exitCode);
@@ -123,7 +123,7 @@ class TxnLogToolkitTest {
     }
 
     @Test
-    void whatIsNoTransactionIsToldAndTheRestIsShown() throws IOException {
+    void anInvalidRecordIsReportedAndTheRestIsShown() throws IOException {
         Path log = ToolResult.copy("snapshot-and-log/data/version-2/log.1", folder);
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
             file.seek(16 + 12 + 28); // The type of the first transaction.

@@ -23,7 +23,7 @@ class BackupCommandTest {
 
     @ParameterizedTest
     @CsvSource({"standalone, 2, 0", "follower, 2, 2000000", "leader, never, 5000000"})
-    void aMemberMayBeSyncLimitBehind(String mode, String syncLimit, long lagMs) throws Exception {
+    void theBackupTimeAllowsForALagOfSyncLimitOnAMember(String mode, String syncLimit, long lagMs) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> responded = CompletableFuture.runAsync(() -> {
                 try (Socket socket = listener.accept()) {

@@ -41,7 +41,7 @@ class ServerFileTest {
             server.2=b:1:2;0.0.0.0:9                       ~ ;0.0.0.0:9   ~ ;0.0.0.0:9
             tickTime=2000                                  ~ ;0.0.0.0:6   ~ ;0.0.0.0:6
             """)
-    void itsLineSaysWhereItsClientsConnect(String keys, String plain, String withTls) throws Exception {
+    void theServerLineHasTheConfiguredClientPorts(String keys, String plain, String withTls) throws Exception {
         Peer self =
                 file(keys.split(",")).withClients(peer("server.2=a:1:2"), peer("server.2=a:1:2:participant;0.0.0.0:6"));
         assertThat(MemberLines.line(MemberLines.published(self, List.of()))).endsWith("participant" + plain);
@@ -50,7 +50,7 @@ class ServerFileTest {
     }
 
     @Test
-    void whatSomebodyHasWrittenStaysAndIsKeptBesides() throws Exception {
+    void aRewriteKeepsTheOperatorsSettingsAndABackupFile() throws Exception {
         ServerFile file = file("# ours", "maxClientCnxns=9", "secureClientPort=8", "server.1=old:1:2");
         String before = Files.readString(folder.resolve("zoo.cfg"));
         file.write(file.withClients(peer("server.2=b:1:2"), null), List.of(), 0, Map.of());
@@ -105,7 +105,7 @@ class ServerFileTest {
     }
 
     @Test
-    void aPortThatOnlyItsLineHadIsWritten() throws Exception {
+    void aClientPortFromTheServerLineIsWrittenAsAKey() throws Exception {
         ServerFile file = file("server.2=b:1:2;127.0.0.1:9");
         file.write(file.withClients(peer("server.2=b:1:2"), null), List.of(), 0, Map.of());
         assertThat(Files.readString(folder.resolve("zoo.cfg")))
@@ -118,14 +118,14 @@ class ServerFileTest {
             server.2=b:1:2:participant;8        ~ server.2=b:1:2:observer;9;10        ~ server.2=b:1:2:participant;9;10
             server.2=b:1:2:participant          ~ server.2=b:1:2:observer;9           ~
             """)
-    void theEnsembleHearsOfOtherPortsForClients(String known, String wanted, String corrected) {
+    void theServerLineIsCorrectedWhenItsClientPortsDiffer(String known, String wanted, String corrected) {
         assertThat(MemberLines.corrected(peer(known), peer(wanted)))
                 .isEqualTo(corrected == null ? null : peer(corrected));
     }
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1", "[0:0:0:0:0:0:0:1]", "127.0.0.1:1:1|127.0.0.1"})
-    void whoIsStillThereIsFound(String host) throws Exception {
+    void aServerCountsAsAliveWhileItsElectionPortIsOpen(String host) throws Exception {
         InetAddress local = InetAddress.getByName(host.startsWith("[") ? "::1" : "127.0.0.1");
         Peer place;
         try (ServerSocket socket = new ServerSocket(0, 1, local)) {
@@ -136,7 +136,7 @@ class ServerFileTest {
     }
 
     @Test
-    void itKnowsAnEnsembleWithAMemberWhereItWas() throws Exception {
+    void anEnsembleIsRecognizedByAMemberAtAKnownAddress() throws Exception {
         ServerFile file = file("server.1=a:1:2:participant;2181", "server.2=b:1:2");
         assertThat(file.knows(EnsembleText.read("server.1=a:1:2:observer\nserver.3=c:1:2")))
                 .isTrue();

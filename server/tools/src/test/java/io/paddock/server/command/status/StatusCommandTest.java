@@ -193,7 +193,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aSecondEnsembleThatOnlyTheLeaderHearsIsCritical() throws Exception {
+    void aSecondEnsembleThatOnlyTheLeaderReportsIsCritical() throws Exception {
         first.responds("peer", member(1, 3) + "Second ensemble servers: 2\n");
 
         assertThat(status(second)).contains("CRITICAL: A second ensemble", "according to server 1");

@@ -28,7 +28,7 @@ class ObserverConfigTest {
     private Path directory;
 
     @Test
-    void theObserverKeepsSecurityAndLimitsButNoneOfTheMembersPlaces() throws IOException {
+    void theObserverKeepsSecurityAndLimitsButNotTheMembersPathsOrAddresses() throws IOException {
         ObserverConfig observer = observer(
                 """
                 dataDir=/member\r

@@ -23,7 +23,7 @@ class InvocationTest {
             log -- --config c               | log -- --config c                 | false | false
             start --help                    | start --help                      | true  | false
             """)
-    void commonOptionsMayStandAnywhereBeforeTheRest(String line, String ordered, boolean needsParser, boolean asks) {
+    void commonOptionsMayAppearAnywhereBeforeTheRest(String line, String ordered, boolean needsParser, boolean asks) {
         Invocation call = Invocation.parse(List.of(line.split(" ", -1)));
         assertThat(String.join(" ", call.forParser())).isEqualTo(ordered);
         assertThat(call.needsParser()).isEqualTo(needsParser);

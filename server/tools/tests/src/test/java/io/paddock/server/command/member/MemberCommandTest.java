@@ -75,7 +75,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aMemberComesBackAtAnotherPlaceWithoutItsData() throws Exception {
+    void aMemberRejoinsAtAnotherAddressWithoutItsData() throws Exception {
         Host first = first(OPEN);
         Host old = new Host("");
         old.join(Exit.OK, "--observer " + first);
@@ -95,7 +95,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aStandaloneServerBecomesTwoAndItsSessionsLive() throws Exception {
+    void aStandaloneServerGrowsToTwoServersAndKeepsItsSessions() throws Exception {
         Host alone = new Host(OPEN);
         alone.start();
         try (Client client = Client.open(alone.toString())) {
@@ -150,7 +150,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aLostLeaderComesBackOnOtherPorts() throws Exception {
+    void aLostLeaderRejoinsOnOtherPorts() throws Exception {
         Host first = first(OPEN);
         String ensemble = first.toString();
         for (int id = 2; id <= 3; id++) {

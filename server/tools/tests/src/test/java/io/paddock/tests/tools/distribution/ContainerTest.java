@@ -133,13 +133,13 @@ class ContainerTest extends WithOneServer {
     }
 
     @Test
-    void aMemberOfANumberedSetIsNumberedFromOne() throws IOException {
+    void theServerIdIsTheHostsOrdinalPlusOne() throws IOException {
         configuration("ZOO_MY_ID", "ordinal", "HOSTNAME", "paddock-2");
         assertThat(paddock.base().resolve("data/myid")).hasContent("3");
     }
 
     @Test
-    void anImageHasItsClassArchivesAndAContainerServesUntilItIsToldToEnd() throws Exception {
+    void anImageHasItsCdsArchivesAndAContainerServesUntilSigterm() throws Exception {
         assertThat(paddock.run(Map.of("ZOO_CLASS_ARCHIVE", ""), step("prepare.sh")))
                 .isEqualTo(new Outcome(0, "", ""));
         List<String> archives = FileTree.names(paddock.home().resolve("lib")).stream()
@@ -206,7 +206,7 @@ class ContainerTest extends WithOneServer {
     }
 
     @Test
-    void theUnitStartsNothingAnewThatAPersonHasToRepair() throws IOException {
+    void systemdDoesNotRestartAfterAnErrorThatNeedsAnOperator() throws IOException {
         String unit = Files.readString(Installation.repository().resolve("deploy/systemd/paddock.service"));
         assertThat(unit).contains("\nRestartPreventExitStatus=2 3\n", "\nSuccessExitStatus=143\n");
     }

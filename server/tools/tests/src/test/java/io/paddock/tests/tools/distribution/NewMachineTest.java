@@ -58,7 +58,7 @@ class NewMachineTest {
     }
 
     @Test
-    void aLogThatTheFlagsAskForHasItsFolderInTheForeground() throws Exception {
+    void startForegroundCreatesTheDirectoryForAGcLog() throws Exception {
         // Java splits the option at blanks as the shell does.
         Path own = paddock.base().resolve("gc");
         serves(paddock.process(
@@ -70,7 +70,7 @@ class NewMachineTest {
     }
 
     @Test
-    void aLogThatTheFlagsAskForHasItsFolderForQuestionsToo() throws IOException {
+    void versionAndStatusCreateTheDirectoryForAGcLog() throws IOException {
         for (String question : new String[] {"version", "status"}) {
             Path own = paddock.base().resolve("gc-" + question);
             Outcome asked = paddock.zkServer(
@@ -83,7 +83,7 @@ class NewMachineTest {
     }
 
     @Test
-    void theFolderOfThePidFileIsMade() throws IOException {
+    void theDirectoryOfThePidFileIsCreated() throws IOException {
         Path pidFile = paddock.base().resolve("run/zookeeper/zk.pid");
         Map<String, String> environment = Map.of("ZOOPIDFILE", pidFile.toString());
         assertThat(paddock.zkServer(environment, "start", server.file().toString())
@@ -96,7 +96,7 @@ class NewMachineTest {
     }
 
     @Test
-    void theForegroundNeedsNoFolderToWriteLogsTo() throws Exception {
+    void startForegroundNeedsNoWritableLogDirectory() throws Exception {
         Path file = Files.createFile(paddock.base().resolve("file"));
         serves(paddock.process(
                 Map.of("ZOO_LOG_DIR", file.resolve("logs").toString(), "TMPDIR", "/nowhere"),

@@ -45,7 +45,7 @@ class OlderShellsTest {
     }
 
     @Test
-    void aServerIsStartedAskedAndStoppedBySh() throws IOException {
+    void startStatusTheShellAndStopWorkUnderSh() throws IOException {
         String config = server.file().toString();
         assertThat(sh(Map.of(), "zkServer.sh", "start", config))
                 .isEqualTo(new Outcome(0, "Starting zookeeper ... STARTED\n", server.preamble()));

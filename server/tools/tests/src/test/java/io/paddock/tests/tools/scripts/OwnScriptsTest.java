@@ -30,7 +30,7 @@ class OwnScriptsTest extends WithOneServer {
     }
 
     @Test
-    void theyFindWhatZooKeepersSets() throws IOException {
+    void zkEnvSetsTheSameVariablesAsZooKeepers() throws IOException {
         Outcome own = own(Map.of("ZK_SERVER_HEAP", "", "ZK_CLIENT_HEAP", "", "SERVER_JVMFLAGS", "-Dmine=1"), """
                 line=kept
                 . "$ZOOBINDIR/zkEnv.sh"
@@ -58,7 +58,7 @@ class OwnScriptsTest extends WithOneServer {
     }
 
     @Test
-    void aValueIsWhatTheServerTakesItFor() throws IOException {
+    void readConfigUnescapesAValueAsTheServerDoes() throws IOException {
         Path file = paddock.base().resolve("own.cfg");
         Files.writeString(file, "dataDir = /home/\\u7528\\u00fc\\u0041/a\\\\b\\ c \n");
         Outcome own =
@@ -68,7 +68,7 @@ class OwnScriptsTest extends WithOneServer {
 
     @ParameterizedTest
     @ValueSource(strings = {"$(exit 3) `id` 'a' \"b\" * %s; c=d", "a\\c\\n\\0101", "a\npaddock:data_dir=b"})
-    void aValueStaysText(String value) throws IOException {
+    void readConfigNeverEvaluatesAValue(String value) throws IOException {
         Files.writeString(
                 server.file(), "dataDir=" + value.replace("\\", "\\\\").replace("\n", "\\n") + "\n");
         Outcome own = own(Map.of(), ". \"$ZOOBINDIR/zkEnv.sh\"; read_config \"$ZOOCFG\"; printf %s \"$cfg_data_dir\"");
@@ -83,7 +83,7 @@ class OwnScriptsTest extends WithOneServer {
     }
 
     @Test
-    void theirOptionsStayAsTheyAreAndDoNotDisturb() throws IOException {
+    void zkEnvWorksUnderStrictShellOptionsAndKeepsThem() throws IOException {
         Files.writeString(server.file().resolveSibling("java.env"), "JVMFLAGS=\"$JVMFLAGS -Dfrom=file\"\nfalse\n");
         Outcome own = own(Map.of("ZOOBINDIR", ""), """
                 set -euo pipefail
@@ -96,7 +96,7 @@ class OwnScriptsTest extends WithOneServer {
 
     @ParameterizedTest
     @ValueSource(strings = {"quorum.QuorumPeerMain", "ZooKeeperServerMain"})
-    void theClassPathHasTheServerWithItsLogConfigurationAndItsStopIsOurs(String main) throws Exception {
+    void theClassPathStartsAServerThatLogsNormallyAndThatZkServerCanStop(String main) throws Exception {
         Path script = paddock.base().resolve("own.sh");
         Files.writeString(script, """
                 . "$ZOOBINDIR/zkEnv.sh"
@@ -123,7 +123,7 @@ class OwnScriptsTest extends WithOneServer {
     }
 
     @Test
-    void theJarThatUsersListKeepsItsNameAndIsAClassPathOfItsOwn() throws IOException {
+    void theZooKeeperJarKeepsItsNameAndIsACompleteClassPath() throws IOException {
         Path lib = paddock.home().resolve("lib");
         Path named = lib.resolve("zookeeper-3.9.5.jar");
         try (JarFile jar = new JarFile(named.toFile())) {

@@ -44,7 +44,7 @@ class SavedByWindowsTest extends WithOneServer {
 
     @ParameterizedTest
     @EnumSource
-    void theFilesOfTheEnvironment(Form form) throws IOException {
+    void scriptsReadEnvironmentFilesInEveryForm(Form form) throws IOException {
         Path conf = server.file().getParent();
         Path logs = paddock.base().resolve("logs");
         Files.write(conf.resolve("zookeeper-env.sh"), form.of("ZK_SERVER_HEAP=77\nZOO_LOG_DIR=" + logs + "\n"));
@@ -60,7 +60,7 @@ class SavedByWindowsTest extends WithOneServer {
 
     @ParameterizedTest
     @EnumSource
-    void theConfigurationAndTheNumberOfTheMember(Form form) throws IOException {
+    void scriptsReadZooCfgAndMyidInEveryForm(Form form) throws IOException {
         Files.createDirectories(server.data());
         Files.write(server.data().resolve("myid"), form.of("12\n"));
         Files.write(

@@ -32,7 +32,7 @@ class SecuredMemberScriptTest {
     private TestAuthority authority;
 
     @Test
-    void aNewHostJoinsAndLeavesWithTheTlsAndTheLoginOfTheShell() throws Exception {
+    void aNewHostJoinsAndLeavesWithTheShellsTlsSettingsAndCredentials() throws Exception {
         authority = TestAuthority.in(folder.resolve("stores"));
         authority.trustStore("trusted.pem");
         Files.writeString(folder.resolve("jaas.conf"), LOGINS);

@@ -81,7 +81,7 @@ class TlsScriptsTest {
     }
 
     @Test
-    void statusAsksAPortForTlsWithTheStoresOfItsVariable() throws IOException {
+    void statusQueriesATlsPortWithTheStoresInClientJvmFlags() throws IOException {
         Installed.Configured secure = paddock.configured("secure");
         Files.writeString(secure.file(), "dataDir=" + secure.data() + "\nsecureClientPort=" + port + "\n");
         String flags = "-Dzookeeper.ssl.keyStore.location=" + own + " -Dzookeeper.ssl.trustStore.location=" + trusted;

@@ -70,12 +70,12 @@ class ToolkitScriptsTest {
     }
 
     @Test
-    void aLogIsShownAsByApache() throws IOException {
+    void theLogDumpMatchesZooKeepers() throws IOException {
         compare(TXN_LOG_TOOLKIT, files("log").map(List::of).toList());
     }
 
     @Test
-    void aSnapshotIsShownAsByApache() throws IOException {
+    void theSnapshotDumpMatchesZooKeepers() throws IOException {
         compare(
                 FORMATTER,
                 files("snapshot")
@@ -84,7 +84,7 @@ class ToolkitScriptsTest {
     }
 
     @Test
-    void aSummaryIsThatOfApache() throws IOException {
+    void theSummaryMatchesZooKeepers() throws IOException {
         compare(
                 SUMMARY,
                 files("snapshot")
@@ -93,7 +93,7 @@ class ToolkitScriptsTest {
     }
 
     @Test
-    void aComparisonIsThatOfApache() throws IOException {
+    void theComparisonMatchesZooKeepers() throws IOException {
         List<String> snapshots = files("snapshot").toList();
         List<List<String>> calls = new ArrayList<>();
         for (int i = 1; i < snapshots.size(); i++) {
@@ -112,7 +112,7 @@ class ToolkitScriptsTest {
             zkSnapshotRecursiveSummaryToolkit.sh    | SnapshotRecursiveSummary  | file /
             zkSnapshotComparer.sh                   | SnapshotComparer          | -l file -n 4
             """)
-    void aWrongCallIsAnsweredAsByApache(String script, String tool, String arguments) throws IOException {
+    void usageErrorsMatchZooKeepers(String script, String tool, String arguments) throws IOException {
         Path quiet = Files.writeString(paddock.base().resolve("logback.xml"), "<configuration/>");
         Stream<String> apache = Stream.of(
                 "-Dlogback.configurationFile=" + quiet,
@@ -128,7 +128,7 @@ class ToolkitScriptsTest {
     }
 
     @Test
-    void damageIsDescribedWhereApacheEndsInATrace() throws IOException {
+    void corruptionIsExplainedWhereZooKeeperPrintsAStackTrace() throws IOException {
         Path log = fixtures.resolve("flip-length/data/version-2/log.1");
         Outcome outcome = paddock.run(Map.of(), paddock.script("zkTxnLogToolkit.sh"), log.toString());
         assertThat(outcome.exitCode()).isEqualTo(1);

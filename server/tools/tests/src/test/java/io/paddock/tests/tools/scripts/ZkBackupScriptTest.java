@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ZkBackupScriptTest extends WithOneServer {
 
     @Test
-    void aDeletedTreeComesBackBesideTheLivingOneAndWhole() throws Exception {
+    void aDeletedSubtreeIsRecoveredByAnExportAndByAFullRestore() throws Exception {
         Path backups = paddock.base().resolve("my backups");
         Files.writeString(server.file(), "4lw.commands.whitelist=mntr\n", StandardOpenOption.APPEND);
         paddock.zkServer("start", server.file().toString());
@@ -79,7 +79,7 @@ class ZkBackupScriptTest extends WithOneServer {
     }
 
     @Test
-    void aMemberThatDoesNotAnswerIsNotCopied() throws IOException {
+    void aMemberThatDoesNotRespondIsNotBackedUp() throws IOException {
         Files.writeString(server.file(), Files.readString(server.file()) + "server.1=127.0.0.1:1:2\n");
         Outcome refused = backup("take", paddock.base().resolve("backups"));
         assertThat(refused.exitCode()).isEqualTo(1);
@@ -109,7 +109,7 @@ class ZkBackupScriptTest extends WithOneServer {
     }
 
     @Test
-    void aCallWithoutWordsTellsWhatThereIs() throws IOException {
+    void aCallWithoutArgumentsPrintsTheUsage() throws IOException {
         Outcome usage = paddock.run(Map.of(), paddock.script("zkBackup.sh"));
         assertThat(usage.exitCode()).isEqualTo(2);
         assertThat(usage.err()).contains("usage: zkBackup.sh ");

@@ -104,7 +104,7 @@ class ZkMemberScriptTest {
     }
 
     @Test
-    void aServerThatSomethingElseStartedIsLeftToIt() throws Exception {
+    void aServerThatAServiceManagerStartedIsNotRestarted() throws Exception {
         try (Installed here = Installed.below(folder)) {
             List<Integer> ports = FreePorts.some(2);
             Installed.Configured alone = here.configured("alone");
@@ -130,7 +130,7 @@ class ZkMemberScriptTest {
     }
 
     @Test
-    void aServerBecomesTwoAndOneAgain() throws Exception {
+    void aSecondServerJoinsAndLeaves() throws Exception {
         try (Installed here = Installed.below(folder)) {
             List<Integer> ports = FreePorts.some(4);
             Installed.Configured first = first(here, ports.get(0), ports.get(1));

@@ -162,7 +162,7 @@ class SessionStoryTest {
     }
 
     @Test
-    void aMoveAndACloseAreToldAndAMissingJournalIsNamed() throws Exception {
+    void aMoveAndACloseAreReportedAndAMissingJournalIsNamed() throws Exception {
         long id;
         try (RawClient first = RawClient.session(server(follower).port())) {
             id = first.session().id();
