@@ -24,7 +24,7 @@ class CutConnectionsTest {
     private final BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
 
     @Test
-    void aLastingWatchIsToldEachChangeOnceAndInOrder() throws Exception {
+    void aPersistentWatchGetsEachChangeOnceAndInOrder() throws Exception {
         SplittableRandom luck = new SplittableRandom(seed);
         try (TestEnsemble ensemble = TestEnsemble.of(3);
                 Clients clients = new Clients()) {

@@ -68,7 +68,7 @@ class EverydayFaultsTest {
     }
 
     @Test
-    void onlyContainerParentsGoWithTheirLastChild() throws Exception {
+    void onlyContainerParentsAreDeletedWithTheirLastChild() throws Exception {
         zk.create(NewNode.persistent("/kept/a/b").withParents());
         zk.create(NewNode.persistent("/gone/a/b").withContainerParents());
         zk.delete("/kept/a/b", 0);

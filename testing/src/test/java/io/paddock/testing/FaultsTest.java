@@ -52,7 +52,7 @@ class FaultsTest {
     }
 
     @Test
-    void aConnectionBreaksBeforeTheAnswer() throws Exception {
+    void aConnectionBreaksBeforeTheResponse() throws Exception {
         server.breakBeforeNextAnswer();
         assertThatThrownBy(() -> client.now().create(NewNode.persistent("/a")))
                 .isInstanceOf(MayHaveHappenedException.class);
@@ -61,7 +61,7 @@ class FaultsTest {
     }
 
     @Test
-    void aConnectionBreaksBehindTheAnswer() throws Exception {
+    void aConnectionBreaksAfterTheResponse() throws Exception {
         server.breakAfterNextAnswer();
         client.now().create(NewNode.persistent("/a"));
         client.await(SessionState.CONNECTING);
@@ -89,7 +89,7 @@ class FaultsTest {
     }
 
     @Test
-    void whatWasUnderWayWhenTheServerFellSilentArrivesLater() throws Exception {
+    void aRequestToASilentServerArrivesWhenTheServerResumes() throws Exception {
         server.fallSilent();
         var created = client.client().create(NewNode.persistent("/a"));
         server.speakAgain();
@@ -97,7 +97,7 @@ class FaultsTest {
     }
 
     @Test
-    void aFailedDiskEndsTheServerAndLosesNothingThatWasAcknowledged() throws Exception {
+    void aFailedDiskStopsTheServerAndLosesNothingThatWasAcknowledged() throws Exception {
         client.now().create(NewNode.persistent("/a"));
         server.failDisk();
         assertThatThrownBy(() -> client.now().create(NewNode.persistent("/b")))
@@ -110,7 +110,7 @@ class FaultsTest {
     }
 
     @Test
-    void theLastWordsTellWhatHappened() throws Exception {
+    void lastWordsListsRecentRequestsResponsesAndFaults() throws Exception {
         client.now().create(NewNode.persistent("/a"));
         server.breakBeforeNextAnswer();
         assertThatThrownBy(() -> client.now().delete("/a", -1)).isInstanceOf(MayHaveHappenedException.class);

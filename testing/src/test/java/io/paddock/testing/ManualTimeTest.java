@@ -27,7 +27,7 @@ class ManualTimeTest {
     }
 
     @Test
-    void whatIsDueHappensInTheOrderOfItsTimes() throws Exception {
+    void sessionsContainersAndTtlZnodesExpireInTimeOrder() throws Exception {
         try (TestServer server = TestServer.start()) {
             Clients.One observer = clients.connect(server.connectString());
             BlockingQueue<String> gone = new LinkedBlockingQueue<>();
@@ -69,7 +69,7 @@ class ManualTimeTest {
     }
 
     @Test
-    void nothingIsDueBeforeItsTime() throws Exception {
+    void aSessionDoesNotExpireBeforeItsTimeout() throws Exception {
         try (TestServer server = TestServer.start()) {
             Clients.One client = clients.connect(server.connectString(), Duration.ofSeconds(30));
             long session = client.session();
@@ -82,7 +82,7 @@ class ManualTimeTest {
     }
 
     @Test
-    void znodesGrowOldByTheSameTime() throws Exception {
+    void znodeTimestampsFollowManualTime() throws Exception {
         try (TestServer server = TestServer.start()) {
             Clients.One client = clients.connect(server.connectString());
             client.now().create(NewNode.persistent("/a"));

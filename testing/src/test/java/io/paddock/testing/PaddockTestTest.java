@@ -29,7 +29,7 @@ class PaddockTestTest {
     }
 
     @Test
-    void eachFieldHasItsOwnAndAllParametersShareOne(TestServer parameter, TestServer same) throws Exception {
+    void eachFieldHasItsOwnServerAndAllParametersShareOne(TestServer parameter, TestServer same) throws Exception {
         assertThat(same).isSameAs(parameter);
         assertThat(field).isNotIn(another, made, parameter, shared);
         useAlone(field);
@@ -37,7 +37,7 @@ class PaddockTestTest {
     }
 
     @Test
-    void theNextTestHasNewOnes(TestServer parameter) throws Exception {
+    void theNextTestGetsNewServers(TestServer parameter) throws Exception {
         useAlone(field);
         useAlone(parameter);
         ofLastTest = field;
@@ -55,7 +55,7 @@ class PaddockTestTest {
         private TestServer inner;
 
         @Test
-        void nestedTestsHaveThoseAroundThem() {
+        void nestedTestsSeeTheServersOfTheEnclosingClass() {
             assertThat(inner.isServing()).isTrue();
             assertThat(field.isServing()).isTrue();
         }

@@ -21,7 +21,7 @@ class TestEnsembleTest {
     }
 
     @Test
-    void aLeaderDiesAndComesBack() throws Exception {
+    void aKilledLeaderIsReplacedAndRejoins() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(3)) {
             Clients.One client = clients.connect(ensemble.connectString());
             client.now().create(NewNode.persistent("/a"));
@@ -39,7 +39,7 @@ class TestEnsembleTest {
     }
 
     @Test
-    void aClientThatKnowsOneMemberGoesOnWithTheOthers() throws Exception {
+    void aClientThatKnowsOneMemberFailsOverToTheOthers() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(3);
                 Client client = Client.builder(ensemble.server(1).connectString())
                         .followMembers()
@@ -66,7 +66,7 @@ class TestEnsembleTest {
     }
 
     @Test
-    void aMemberThatIsCutOffServesNobodyUntilItFindsTheOthers() throws Exception {
+    void aPartitionedMemberServesNoClientUntilItRejoins() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(3)) {
             TestServer leader = ensemble.leader();
             Clients.One client = clients.connect(leader.connectString());

@@ -31,7 +31,7 @@ class TestServerTest {
     }
 
     @Test
-    void itServesWhenStartReturnsAndForgetsEverythingAtTheEnd() throws Exception {
+    void aServerServesWhenStartReturnsAndKeepsNoDataAfterClose() throws Exception {
         try (TestServer server = TestServer.start()) {
             Clients.One client = clients.connect(server.connectString());
             client.now().create(NewNode.persistent("/a").data("b"));
@@ -101,7 +101,7 @@ class TestServerTest {
     }
 
     @Test
-    void everythingThatIsWrongWithTheSetupIsToldAtOnce() {
+    void allSetupErrorsAreReportedTogether() {
         TestSetup wrong = new TestSetup().set("tickTime", "soon").set("initLimit", "never");
         assertThatThrownBy(() -> TestServer.start(wrong))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -110,7 +110,7 @@ class TestServerTest {
     }
 
     @Test
-    void aServerThatIsKilledHasAllThatWasAcknowledgedWhenItStartsAgainAtItsPort() throws Exception {
+    void aKilledServerRestartsOnItsPortWithAllAcknowledgedWrites() throws Exception {
         try (TestServer server = TestServer.start()) {
             Clients.One client = clients.connect(server.connectString());
             client.now().create(NewNode.persistent("/a"));
@@ -125,7 +125,7 @@ class TestServerTest {
     }
 
     @Test
-    void severalAtOnceKnowNothingOfEachOther() throws Exception {
+    void concurrentServersShareNoData() throws Exception {
         try (TestServer one = TestServer.start();
                 TestServer other = TestServer.start()) {
             clients.connect(one.connectString()).now().create(NewNode.persistent("/a"));

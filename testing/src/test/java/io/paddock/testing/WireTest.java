@@ -16,7 +16,7 @@ class WireTest {
     private final Wires wires = new Wires(journal);
 
     @Test
-    void whatIsReadBeforeTheHeldBytesAreReleasedComesBehindThem() {
+    void bytesReadBeforeHeldBytesAreReleasedAreDeliveredAfterThem() {
         EmbeddedChannel channel = new EmbeddedChannel(new Wire(wires, journal, "client"));
         wires.silence();
         channel.writeInbound(bytes("ru"));
