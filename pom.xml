@@ -65,6 +65,8 @@
     <lint.unchanged>(?!)</lint.unchanged>
 
     <netty.version>4.2.22.Final</netty.version>
+    <!-- Netty's BOM selects 2.0.86, whose BoringSSL has CVE-2026-35189. Remove this override when the BOM selects 2.0.87 or later. -->
+    <tcnative.version>2.0.87.Final</tcnative.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
@@ -98,6 +100,23 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-classes</artifactId>
+        <version>${tcnative.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${tcnative.version}</version>
+        <classifier>linux-x86_64</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${tcnative.version}</version>
+        <classifier>linux-aarch_64</classifier>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
