@@ -20,7 +20,7 @@ class MemberFollowerTest {
             server.1=a:1:2:participant;;b:2281                  ~ false ~ ''
             server.1=a:1:2:participant                          ~ false ~ ''
             """)
-    void clientsConnectWhereTheLineOfAMemberSays(String line, boolean tls, String address) {
+    void theClientAddressComesFromTheServerLine(String line, boolean tls, String address) {
         assertThat(MemberFollower.clientAddresses(line + "\nversion=0", tls)).isEqualTo(address);
     }
 }

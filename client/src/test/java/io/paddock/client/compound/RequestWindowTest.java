@@ -41,7 +41,7 @@ class RequestWindowTest {
     }
 
     @Test
-    void requestsGoInOrderAsSoonAsTheyFitAndALargerOneGoesAlone() {
+    void requestsAreSentInOrderAsSoonAsTheyFitAndAnOversizedRequestIsSentByItself() {
         Random random = new Random(1);
         List<Long> sizes = IntStream.range(0, 2_000)
                 .mapToObj(i -> 1 + random.nextLong(1L << random.nextInt(23)))
@@ -75,7 +75,7 @@ class RequestWindowTest {
     }
 
     @Test
-    void listingsOfShortNamesSoonGoTogether() {
+    void listingsOfShortNamesAreSoonPipelined() {
         list(300, "name");
 
         for (int i = 0; i < 30; i++) {

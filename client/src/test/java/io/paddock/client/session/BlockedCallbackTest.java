@@ -48,7 +48,7 @@ class BlockedCallbackTest {
     }
 
     @Test
-    void recipesGetResponsesBehindAnyBacklogAndTheWatcherLearnsWhatItMissed() throws Exception {
+    void recipesGetResponsesDespiteAnEventBacklogAndTheWatcherIsNotifiedOfMissedEvents() throws Exception {
         client = Client.open(server.connectString());
         watchAndBlock(30_000);
         String path = "/w/" + "x".repeat(1000);

@@ -40,13 +40,13 @@ class RequestListenerTest {
     }
 
     @Test
-    void ofAnAnswer() throws Exception {
+    void listenersAreNotifiedOfAResponseBeforeTheCaller() throws Exception {
         answer(ask(builder()), ErrorCode.OK);
         assertThat(told).containsExactly("ok, before the caller");
     }
 
     @Test
-    void ofABlockingCallOnAThreadForCallbacks() throws Exception {
+    void listenersOfABlockingCallRunOnACallbackThread() throws Exception {
         client = Client.builder(server.connectString())
                 .requestListener((operation, path) ->
                         failure -> told.add(Thread.currentThread().getName()))
@@ -63,13 +63,13 @@ class RequestListenerTest {
     }
 
     @Test
-    void ofARefusal() throws Exception {
+    void listenersAreNotifiedOfAnErrorResponse() throws Exception {
         answer(ask(builder()), ErrorCode.NO_NODE);
         assertThat(told).containsExactly("NoNode, before the caller");
     }
 
     @Test
-    void ofALostConnection() throws Exception {
+    void listenersAreNotifiedOfALostConnection() throws Exception {
         ask(builder());
         connection.close();
         awaitEnd(request);
@@ -77,7 +77,7 @@ class RequestListenerTest {
     }
 
     @Test
-    void ofACancellationAndNotOfTheAnswerThatFollows() throws Exception {
+    void listenersAreNotifiedOfACancellationButNotOfTheLaterResponse() throws Exception {
         int xid = ask(builder());
         assertThat(request.cancel(false)).isTrue();
         answer(xid, ErrorCode.OK);
@@ -88,7 +88,7 @@ class RequestListenerTest {
     }
 
     @Test
-    void aCancellationThatComesWhileTheyAreToldOfTheAnswerIsTooLateAndWaitsForNobody() throws Exception {
+    void aCancellationWhileListenersRunHasNoEffectAndDoesNotBlock() throws Exception {
         ClientBuilder builder = builder()
                 .requestListener((operation, path) -> failure ->
                         CompletableFuture.runAsync(() -> request.cancel(false)).join());
@@ -98,14 +98,14 @@ class RequestListenerTest {
     }
 
     @Test
-    void ofTheCallersTimeout() throws Exception {
+    void listenersAreNotifiedOfTheCallersTimeout() throws Exception {
         ask(builder());
         awaitEnd(request.orTimeout(0, TimeUnit.SECONDS));
         assertThat(told).containsExactly("TimeoutException, before the caller");
     }
 
     @Test
-    void aListenerThatThrowsKeepsNobodyFromBeingTold() throws Exception {
+    void aListenerThatThrowsAffectsNeitherOtherListenersNorTheCaller() throws Exception {
         ClientBuilder builder = builder().requestListener((operation, path) -> failure -> {
             throw new AssertionError("a listener's own");
         });

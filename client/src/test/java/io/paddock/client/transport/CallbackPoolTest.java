@@ -19,7 +19,7 @@ class CallbackPoolTest {
 
     @ParameterizedTest(name = "the loop is closed meanwhile: {0}")
     @ValueSource(booleans = {false, true})
-    void tasksThatBlockKeepNoOtherFromBeginning(boolean closed) throws InterruptedException {
+    void blockedTasksDoNotPreventOtherTasksFromStarting(boolean closed) throws InterruptedException {
         int tasks = TASKS + Runtime.getRuntime().availableProcessors();
         CountDownLatch begun = new CountDownLatch(tasks);
         ClientLoop loop = ClientLoop.openLight();
@@ -35,7 +35,7 @@ class CallbackPoolTest {
 
     @Test
     @Timeout(60)
-    void itShrinksWhenTheyHaveEnded() throws Exception {
+    void thePoolShrinksAfterBlockedTasksFinish() throws Exception {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         CountDownLatch begun = new CountDownLatch(TASKS);
         try {

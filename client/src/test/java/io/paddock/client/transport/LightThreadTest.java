@@ -14,7 +14,7 @@ class LightThreadTest {
 
     /** A task that is dropped leaves a request's future incomplete. */
     @Test
-    void aTaskThatRacesWithTheEndRunsOrIsRejected() throws InterruptedException {
+    void aTaskThatRacesWithShutdownRunsOrIsRejected() throws InterruptedException {
         for (int round = 0; round < 200; round++) {
             LightThread thread = new LightThread(new DaemonThreads());
             AtomicInteger pending = new AtomicInteger();

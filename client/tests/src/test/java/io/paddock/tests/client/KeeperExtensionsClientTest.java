@@ -112,7 +112,7 @@ class KeeperExtensionsClientTest {
     }
 
     @Test
-    void whatExceedsOneRequestOrResponseTakesSeveral() throws Exception {
+    void operationsThatExceedOneRequestOrResponseAreSplit() throws Exception {
         try (Client client =
                 builder(server.connectString()).replyBytesMax(64 << 10).open()) {
             BlockingClient zk = client.blocking();

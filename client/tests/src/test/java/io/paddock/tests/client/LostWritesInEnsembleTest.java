@@ -27,7 +27,7 @@ class LostWritesInEnsembleTest {
 
     /** Each client picks its next server at random, so some ask the server that knows nothing before its snapshot. */
     @Test
-    void aClientAsksAnotherServerIfTheFirstHasOnlyASnapshot(@TempDir Path directory) throws Exception {
+    void aClientQueriesAnotherServerIfTheFirstHasOnlyASnapshot(@TempDir Path directory) throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.startLedByTheThird(LIMIT);
             loseWritesAndReplaceADisk(ensemble, directory);

@@ -171,7 +171,7 @@ class LostWritesTest {
     }
 
     @Test
-    void lostWritesComeBeforeNewOnesAlsoIfTheQuestionsAreLost() throws Exception {
+    void lostWritesPrecedeNewWritesEvenIfTheOutcomeQueriesAreLost() throws Exception {
         Client client = open(throughProxy().listener(events));
         events.await("CONNECTED");
         List<CompletableFuture<Stat>> writes = new ArrayList<>();

@@ -29,7 +29,7 @@ class ShortLivedClientTest {
     }
 
     @Test
-    void moreThanFitsIntoItsBuffersGoesBothWaysInOrder(TestServer server) {
+    void dataLargerThanTheBuffersIsSentAndReceivedInOrder(TestServer server) {
         byte[] data = new byte[600_000];
         new Random(1).nextBytes(data);
         try (Client client = builder(server.connectString()).open()) {
@@ -49,7 +49,7 @@ class ShortLivedClientTest {
     }
 
     @Test
-    void itComesBackToItsSessionAndLeavesNoThreadOfAConnection(TestServer server) {
+    void theClientResumesItsSessionAndLeaksNoConnectionThread(TestServer server) {
         try (Client client = builder(server.connectString()).open()) {
             server.breakBeforeNextAnswer();
             assertThatThrownBy(() -> client.create(NewNode.ephemeral("/mine")).join())
@@ -69,7 +69,7 @@ class ShortLivedClientTest {
     }
 
     @Test
-    void aSilentServerIsNoticed(TestServer server) {
+    void aRequestToAnUnresponsiveServerFails(TestServer server) {
         server.fallSilent();
         try (Client client = builder(server.connectString())
                 .sessionTimeout(Duration.ofMillis(300))
@@ -79,7 +79,7 @@ class ShortLivedClientTest {
     }
 
     @Test
-    void whatNeedsNettyGetsItOrIsRefused(TestServer server) {
+    void anOptionThatNeedsNettyUsesNettyAndRejectsALightLoop(TestServer server) {
         ClientBuilder readOnly = builder(server.connectString()).allowReadOnly();
         try (Client client = readOnly.open();
                 ClientLoop light = ClientLoop.openLight()) {

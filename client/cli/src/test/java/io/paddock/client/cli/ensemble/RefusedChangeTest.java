@@ -24,7 +24,7 @@ class RefusedChangeTest {
             server.4=d:1;3        |     |                               | "server.4=d:1;3" is not a valid server line
             server.4=a:1:2;3      | 1   |                               | The leader's log
             """)
-    void theReasonIsNamed(String joining, String leaving, String members, String reason) {
+    void theMessageExplainsWhyAReconfigWasRefused(String joining, String leaving, String members, String reason) {
         assertThat(RefusedChange.why(MEMBERS, new Reconfiguration(joining, leaving, members, -1)))
                 .contains(reason);
     }

@@ -21,7 +21,7 @@ class TypedCommandTest {
                 "set \"/a\\\\\" \"\\\\host\\share\"",
                 "set /a #1"
             })
-    void aLineThatLosesNothingInAScriptMeansTheSameAtThePrompt(String line) {
+    void aWellFormedLineHasTheSameArgumentsAtThePromptAsInAScript(String line) {
         assertThat(TypedCommand.last(line).isWellFormed()).isTrue();
         assertThat(TypedCommand.last(line).values()).isEqualTo(Words.of(line));
     }

@@ -123,7 +123,7 @@ class ImportCheckTest {
             {"export":1,"root":"/b"}                                | "path" is missing
             null                                                    | expected a JSON object
             """)
-    void aNearMissNamesItsLineAndField(String line, String message) {
+    void anAlmostValidLineIsRejectedWithItsLineNumberAndField(String line, String message) {
         String text = HEADER + line("/") + "\n" + line.replace("ACL", ACL) + "\n";
 
         assertThatThrownBy(() -> check(text.getBytes(UTF_8), 1 << 10)).hasMessageStartingWith("line 4: " + message);
@@ -139,7 +139,7 @@ class ImportCheckTest {
             {"export":2,"root":"/a"}      | "export" is 2
             [{"export":1,"root":"/a"}]    | the file is a JSON array
             """)
-    void aWrongHeaderIsNamed(String header, String message) {
+    void aWrongHeaderIsReported(String header, String message) {
         assertThatThrownBy(() -> rewrite(header.getBytes(UTF_8))).hasMessageStartingWith("line 1: " + message);
     }
 
@@ -154,7 +154,7 @@ class ImportCheckTest {
     }
 
     @Test
-    void anotherEncodingIsNamedWithItsLine() {
+    void invalidUtf8IsReportedWithItsLineNumber() {
         assertThatThrownBy(() -> rewrite(EXPORT.getBytes(StandardCharsets.ISO_8859_1)))
                 .hasMessageStartingWith("line 2: it is not encoded in UTF-8");
     }

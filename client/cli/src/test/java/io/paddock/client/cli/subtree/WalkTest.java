@@ -28,7 +28,7 @@ class WalkTest {
     }
 
     @Test
-    void longListingsAreReadInTheirTurn() throws Exception {
+    void longListingsAreNotReadAhead() throws Exception {
         grandchildren = 1_000;
         visitFolders(Walk.ofChildren(client()));
         assertThat(events).containsExactly("list /", "/", "list /0", "/0", "list /1", "/1", "list /2", "/2");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CuratorHolderTest {
 
     @Test
-    void aLeaderWhoseSessionExpiresIsToldAndStandsAgain(TestServer server) throws Exception {
+    void aLeaderWhoseSessionExpiresIsNotifiedAndRejoinsTheElection(TestServer server) throws Exception {
         try (CuratorFramework client = CuratorFrameworkFactory.newClient(server.connectString(), new RetryOneTime(10));
                 LeaderLatch latch = new LeaderLatch(client, "/leader")) {
             CountDownLatch elected = new CountDownLatch(2);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LockHolderTest {
 
     @Test
-    void aHolderWhoseSessionExpiresLearnsItAndTheNextOneHasTheLock(TestServer server) throws Exception {
+    void aHolderWhoseSessionExpiresIsNotifiedAndTheNextClientGetsTheLock(TestServer server) throws Exception {
         try (Client first = Client.open(server.connectString());
                 Client second = Client.open(server.connectString())) {
             Lock.Held held = new Lock(first, "/locks/ledger").acquire();

@@ -61,7 +61,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void aLeaderIsDeposedWithItsSessionAndStandsAgain() throws Exception {
+    void aLeaderWhoseSessionExpiresIsDeposedAndRejoinsTheElection() throws Exception {
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
         LeaderElection election = LeaderElection.stand(client, "/leader", "a", new LeaderElection.Listener() {
             @Override
@@ -82,7 +82,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void aReaderThatIsGoneKeepsNoWriterOut() throws Exception {
+    void aCrashedReaderDoesNotBlockAWriter() throws Exception {
         new ReadWriteLock(client, "/catalogue").read().acquire();
         CompletableFuture<Lock.Held> writer =
                 new ReadWriteLock(other, "/catalogue").write().acquireAsync();
@@ -92,7 +92,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void aMemberComesBackAfterItsSession() throws Exception {
+    void aGroupMemberRejoinsAfterItsSessionExpires() throws Exception {
         soon(GroupMembership.join(client, "/workers", "a", new byte[0]).joined());
         expireClient(); // The member is gone when this returns.
         CompletableFuture<WatchEvent> back = new CompletableFuture<>();
@@ -105,7 +105,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void aCountWhoseAnswerIsLostIsCountedOnce() throws Exception {
+    void anIncrementWhoseResponseIsLostIsCountedOnce() throws Exception {
         Counter visits = new Counter(client, "/visits");
         soon(visits.add(1));
         server.breakBeforeNextAnswer();
@@ -114,7 +114,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void aNameWhoseAnswerIsLostIsGivenToNobodyElse() throws Exception {
+    void aSequentialNameStaysUniqueIfItsResponseIsLost() throws Exception {
         soon(client.create(NewNode.persistent("/orders")));
         server.breakBeforeNextAnswer();
         String first = soon(new SequentialName(client, "/orders", "order-").next());
@@ -122,7 +122,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void aJobOfADeadWorkerIsDoneBySomebodyElse() throws Exception {
+    void anotherWorkerTakesTheJobOfADeadWorker() throws Exception {
         soon(new Queue(other, "/jobs").put(new byte[] {7}));
         soon(new Queue(client, "/jobs").take());
         CompletableFuture<Queue.Item> next = new Queue(other, "/jobs").take();
@@ -132,7 +132,7 @@ class RecipeFaultsTest {
     }
 
     @Test
-    void whatChangesWhileTheServerIsAwayIsSeenLater() throws Exception {
+    void aConfigNodeSeesAChangeAfterAServerRestart() throws Exception {
         soon(other.create(NewNode.persistent("/config").data("1")));
         ConfigNode config = soon(ConfigNode.follow(client, "/config").ready());
         TreeCache cache = soon(TreeCache.follow(client, "/").ready());

@@ -57,7 +57,7 @@ class GuestClassLoaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"common", "buffer", "common|buffer", "common|transport", "buffer|transport"})
-    void aMixtureThatCannotWorkNamesTheVersionsAndTheCure(String from41) {
+    void anIncompatibleNettyMixIsReportedWithTheVersionsAndTheFix(String from41) {
         assertThatThrownBy(() -> run("shared", from41))
                 .as(from41)
                 .isInstanceOf(IllegalStateException.class)
@@ -66,7 +66,7 @@ class GuestClassLoaderTest {
     }
 
     @Test
-    void theServerOnNetty41NamesTheVersionAndTheCure() {
+    void theServerOnNetty41ReportsTheVersionAndTheFix() {
         assertThatThrownBy(() -> run("server", ALL))
                 .hasMessageContainingAll("found 4.1.", "needs Netty 4.2", "paddock-testing-shaded");
     }

@@ -37,7 +37,7 @@ class HandOverRequestsTest {
         "LEADER_ELECTION, 6",
         "LEADER_SELECTOR, 6"
     })
-    void aTurnTakesAFixedNumberOfRequests(Recipe recipe, int requestsMax) throws Exception {
+    void aHandOverTakesAFixedNumberOfRequests(Recipe recipe, int requestsMax) throws Exception {
         for (int waiters : List.of(20, 200)) {
             assertThat(requestsPerTurn(recipe, waiters))
                     .as("with %d waiters", waiters)

@@ -83,7 +83,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void aHolderBehindAnEventBacklogLearnsThatItsSessionHasExpired() throws Exception {
+    void aHolderWithAnEventBacklogLearnsThatItsSessionHasExpired() throws Exception {
         Client holder = opened(Client.builder(proxy.connectString()).sessionTimeout(Duration.ofSeconds(4)));
         Lock.Held old = new Lock(holder, path + "/lock").acquire();
         holder.blocking().addWatch(path, AddWatchMode.PERSISTENT, event -> released.join());
@@ -178,7 +178,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void resultsBehindABlockedCallbackAreBoundedButReleasesAreNotRejected() throws Exception {
+    void resultsThatWaitForABlockedCallbackAreBoundedButReleasesAreNotRejected() throws Exception {
         Client client = opened(builder().outstandingMax(20));
         Lock lock = new Lock(client, path + "/lock");
         Lock.Held held = lock.acquire();
@@ -285,7 +285,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void aListenerNeverHearsOfALeadershipThatIsOver() throws Exception {
+    void aListenerIsNotNotifiedOfALeadershipThatIsAlreadyLost() throws Exception {
         Client client = opened(builder());
         blockCallbacks(client);
         LeaderElection election = LeaderElection.stand(client, path, "a", listener(() -> {}));
@@ -298,7 +298,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void aCandidateStandsAgainWhileTheCommonPoolIsBusy() throws Exception {
+    void aCandidateRejoinsTheElectionWhileTheCommonPoolIsBusy() throws Exception {
         Client client = opened(builder().renewSession());
         LeaderElection first = LeaderElection.stand(steady, path, "first", listener(() -> {}));
         assertThat(next()).isEqualTo("elected");
@@ -320,7 +320,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void aCandidateWhoseListenerThrowsACheckedExceptionIsDeposedAndStandsAgain() throws Exception {
+    void aCandidateWhoseListenerThrowsACheckedExceptionIsDeposedAndRejoinsTheElection() throws Exception {
         Client client = opened(builder().renewSession());
         LeaderElection.stand(
                 client,
@@ -435,7 +435,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void anInterruptedWaitLeavesTheLine() throws Exception {
+    void anInterruptedWaitIsCancelledAndLeavesNoZnode() throws Exception {
         Queue queue = new Queue(steady, path + "/queue");
         Lock lock = new Lock(steady, path + "/lock");
         Lock.Held held = lock.acquire();
@@ -530,7 +530,7 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void aShortLimitGetsWhatIsFree() throws Exception {
+    void aVeryShortTimeoutStillSucceedsIfNoWaitIsNeeded() throws Exception {
         Duration instant = Duration.ofNanos(1);
         Client client = opened(Client.builder(proxy.connectString()));
         get(client.connected());

@@ -103,7 +103,7 @@ class ImportTest {
 
     @ParameterizedTest(name = "ZooKeeper: {0}")
     @ValueSource(booleans = {false, true})
-    void oneBudgetServesImportedNamesFirstAndThenTheSmallestGaps(boolean apache) throws Exception {
+    void theCounterStepBudgetCoversImportedNamesFirstAndThenTheSmallestGaps(boolean apache) throws Exception {
         Path file = Files.writeString(
                 directory.resolve("app.jsonl"),
                 HEADER

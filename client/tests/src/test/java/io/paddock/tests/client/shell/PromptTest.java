@@ -52,7 +52,7 @@ class PromptTest {
     }
 
     @Test
-    void aCommandWithUnusedWordsDoesNotRun() throws Exception {
+    void aCommandWithUnusedArgumentsDoesNotRun() throws Exception {
         open("", "/extra/my", "/extra/my node");
         for (String typed : List.of(
                 "deleteall /extra/my node",

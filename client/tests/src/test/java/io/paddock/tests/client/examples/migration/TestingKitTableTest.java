@@ -43,7 +43,7 @@ class TestingKitTableTest {
     }
 
     @Test
-    void sessionsEndWhenTheTestSaysSo() throws Exception {
+    void aTestCanExpireSessions() throws Exception {
         try (TestServer server = TestServer.start();
                 CuratorFramework curator =
                         CuratorFrameworkFactory.newClient(server.connectString(), new RetryOneTime(10))) {
@@ -66,7 +66,7 @@ class TestingKitTableTest {
     class WithTheExtension {
 
         @Test
-        void timePassesWhenTheTestSaysSo(TestServer server) throws Exception {
+        void aTestCanAdvanceTheServersClock(TestServer server) throws Exception {
             Duration duration = Duration.ofMinutes(5);
             Client client = Client.open(server.connectString());
             client.connected().get();
@@ -79,7 +79,7 @@ class TestingKitTableTest {
     }
 
     @Test
-    void anEnsembleTakesAKilledServerBack() throws Exception {
+    void aKilledServerRejoinsTheEnsemble() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(3)) {
             TestServer connected;
             try (Client client = Client.open(ensemble.connectString())) {
