@@ -321,7 +321,7 @@ class CustomProviderTest {
     @ParameterizedTest
     @CsvSource({"super, 403, only from a super user", "'', 401, rejected the credentials", "down, 503, try again later"
     })
-    void anAdminRequestTellsAProviderOutageFromARejection(String credentials, int status, String reason)
+    void anAdminRequestDistinguishesAProviderOutageFromARejection(String credentials, int status, String reason)
             throws IOException {
         try (AdminConnection connection = new AdminConnection()) {
             connection.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()), null, 60_000);

@@ -57,7 +57,7 @@ class ConsoleRolesTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
-    void aFollowerWithOnlyATlsPortIsAskedOverTls() throws Exception {
+    void aFollowerWithOnlyATlsPortIsQueriedOverTls() throws Exception {
         TestAuthority authority = TestAuthority.in(directory.resolve("tls"));
         Path keys = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
         Path trusted = authority.trustStore("trusted.p12");

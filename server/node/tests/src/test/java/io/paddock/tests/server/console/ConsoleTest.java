@@ -39,7 +39,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aLargeFolderIsSentInPages() throws Exception {
+    void aLongChildListIsSentInPages() throws Exception {
         try (RawClient client = server.client();
                 Page page = new Page(server.url())) {
             client.call(Op.CREATE, Requests.create("/many", null, 0));

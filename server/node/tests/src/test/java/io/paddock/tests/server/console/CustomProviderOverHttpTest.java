@@ -86,7 +86,7 @@ class CustomProviderOverHttpTest {
     }
 
     @Test
-    void aConsoleSessionAsksTheProviderToo() throws Exception {
+    void aConsoleSessionAlsoAuthenticatesWithTheProvider() throws Exception {
         try (Page page = new Page(server.url())) {
             assertThat(page.ask("children", "path", "/").get("code").asText()).isEqualTo("NO_AUTH");
             assertThat(page.change("login", "late", "scheme", "scripted").toString())

@@ -213,7 +213,7 @@ class IncidentInBrowserTest {
     }
 
     @Test
-    void aDeletedEphemeralLeadsToTheStoryOfItsExpiredSession() throws Exception {
+    void aDeletedEphemeralLinksToTheDetailsOfItsExpiredSession() throws Exception {
         try (RawClient silent = RawClient.open(ensemble.clientPort(2));
                 Client watcher = client(1, "watcher")) {
             silent.connect(Requests.connectNew(4_000));
@@ -233,7 +233,7 @@ class IncidentInBrowserTest {
     }
 
     @Test
-    void theHistoryOfADeletedSubtreeNamesTheClientAndTheCommandThatBringsItBack() throws Exception {
+    void theHistoryOfADeletedSubtreeShowsTheClientAndTheRestoreCommand() throws Exception {
         String top = "/it's $(a) <b>shop\u202e";
         try (Client owner = client(3, "deploy");
                 Client culprit = client(2, MARKUP)) {

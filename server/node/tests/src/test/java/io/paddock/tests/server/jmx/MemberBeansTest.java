@@ -54,7 +54,7 @@ class MemberBeansTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a loopback address for each server")
-    void anOperatorSendsAnObserverToAnotherMaster() throws IOException {
+    void anOperatorMovesAnObserverToAnotherMaster() throws IOException {
         String port = Integer.toString(FreePorts.one());
         try (TestEnsemble ensemble = TestEnsemble.in(
                 Network.LOOPBACK_APART,

@@ -196,7 +196,7 @@ class PeerVerificationTest {
 
     @ParameterizedTest
     @ValueSource(classes = {NoContext.class, Broken.class, Other.class, Map.class, NoSuchAlgorithmException.class})
-    void aClassThatSuppliesNoContextIsNamed(Class<?> supplier) {
+    void aClassThatSuppliesNoContextIsReported(Class<?> supplier) {
         server.put("ssl.context.supplier.class", supplier.getName());
         assertThatThrownBy(() -> context(server))
                 .isInstanceOf(TlsProblem.class)

@@ -73,7 +73,7 @@ class TlsErrorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"own.jks", "own.p12"})
-    void aTruncatedStoreIsCalledTruncated(String name) throws Exception {
+    void aTruncatedStoreIsReportedAsTruncated(String name) throws Exception {
         Path store = authority.keyStore(name, identity);
         byte[] content = Files.readAllBytes(store);
         for (int length : new int[] {0, content.length / 2, content.length - 1}) {

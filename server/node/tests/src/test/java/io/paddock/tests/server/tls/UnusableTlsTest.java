@@ -27,7 +27,7 @@ class UnusableTlsTest {
     private Path folder;
 
     @Test
-    void theTlsPortRefusesEverybodyUntilTheStoresAreCorrected() throws Exception {
+    void theTlsPortRefusesAllClientsUntilTheStoresAreCorrected() throws Exception {
         SecureServer setup = SecureServer.below(folder);
         Path password = Files.writeString(folder.resolve("password"), "wr0ng-password");
         setup.setup.config("ssl.keyStore.passwordPath", password.toString());
