@@ -165,7 +165,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aRefusedCommandSaysWhyAndWritesNothing() throws Exception {
+    void aRefusedCommandReportsTheReasonAndWritesNothing() throws Exception {
         Host alone = new Host("");
         alone.start();
         Host other = new Host("");

@@ -128,7 +128,7 @@ class FileChangesTest extends WithOneServer {
     }
 
     @Test
-    void aRestoreSaysWhatAFailureLeavesAndKeepsTheAcl() throws IOException {
+    void aFailedRestoreReportsTheStateOfTheFilesAndARestoreKeepsTheFileAcl() throws IOException {
         assumeAcls();
         assertThat(run("""
                 write_data
@@ -189,7 +189,7 @@ class FileChangesTest extends WithOneServer {
     }
 
     @Test
-    void aPurgeAndABackupSayWhatTheyCouldNotRemove() throws IOException {
+    void aPurgeAndABackupReportFilesThatTheyCouldNotRemove() throws IOException {
         assertThat(run("""
                 write_data
                 paddock backup take backups

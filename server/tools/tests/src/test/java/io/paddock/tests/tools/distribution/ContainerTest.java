@@ -85,7 +85,7 @@ class ContainerTest extends WithOneServer {
     }
 
     @Test
-    void eachVariableOfTheOfficialImageIsALine() throws IOException {
+    void eachVariableOfTheOfficialImageBecomesAConfigurationLine() throws IOException {
         String text = configuration(
                 "ZOO_MY_ID", "2",
                 "ZOO_SERVERS", "server.1=zoo1:2888:3888;2181 server.2=zoo2:2888:3888;2181",

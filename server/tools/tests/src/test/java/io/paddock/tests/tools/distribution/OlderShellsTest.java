@@ -57,7 +57,7 @@ class OlderShellsTest {
     }
 
     @Test
-    void aFailureIsExplainedBySh() throws IOException {
+    void aFailureIsExplainedUnderSh() throws IOException {
         Path folderInItsPlace = Files.createDirectories(paddock.base().resolve("in its place"));
         Map<String, String> environment = Map.of("ZOOPIDFILE", folderInItsPlace.toString());
         assertThat(sh(environment, "zkServer.sh", "start", server.file().toString()))

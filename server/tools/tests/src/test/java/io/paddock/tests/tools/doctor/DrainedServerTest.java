@@ -21,7 +21,7 @@ class DrainedServerTest {
     Path directory;
 
     @Test
-    void aDrainIsNamedAndTheScanAvoidsTheServer() throws Exception {
+    void aDrainIsReportedAndTheScanAvoidsTheServer() throws Exception {
         EmbeddedMembers members =
                 new EmbeddedMembers(directory, 1, 2, 3).set("forceSync", "no").set("paddock.leaderSilenceMs", "10000");
         String all = String.join(",", members.address(1), members.address(2), members.address(3));

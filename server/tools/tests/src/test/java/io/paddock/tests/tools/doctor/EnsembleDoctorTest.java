@@ -144,7 +144,7 @@ class EnsembleDoctorTest {
     }
 
     @Test
-    void membersOutsideTheConnectStringAreFoundByTheirLines() throws Exception {
+    void serversOutsideTheConnectStringAreFoundInTheEnsembleConfiguration() throws Exception {
         EmbeddedMembers members =
                 new EmbeddedMembers(directory, 1, 2, 3).set("forceSync", "no").set("paddock.leaderSilenceMs", "10000");
         List<EmbeddedServer> servers = new ArrayList<>();

@@ -294,7 +294,7 @@ class InstallationDoctorTest {
     }
 
     @Test
-    void anEmptyVoterIsToldThatItDoesNotVoteUnlessItWasDeclaredNew() throws Exception {
+    void anEmptyVoterGetsAWarningThatItDoesNotVoteUnlessItWasDeclaredNew() throws Exception {
         Path config = config(members("127.0.0.1", zookeeper.port()));
         FileTree.delete(directory.resolve("data/version-2"));
         assertThat(Diagnosis.of(config).entries("findings"))
@@ -304,7 +304,7 @@ class InstallationDoctorTest {
     }
 
     @Test
-    void aCopyOfARunningServerIsToldThatItWithholdsItsVote() throws Exception {
+    void aCopyOfARunningServerGetsAWarningThatItWithholdsItsVote() throws Exception {
         // With ZooKeeper's client port, the doctor would take the copy for a running server's files.
         Path config = config(members("127.0.0.1", zookeeper.port()), "clientPort=" + FreePorts.one());
         Path copy = directory.resolve("data/version-2");
@@ -326,7 +326,7 @@ class InstallationDoctorTest {
     }
 
     @Test
-    void aListThatCouldDecideWithoutTheRunningServersIsReportedBeforeTheRestart() throws Exception {
+    void aServerListThatAllowsAQuorumWithoutTheRunningServersIsReportedBeforeTheRestart() throws Exception {
         try (ServerProcess server =
                 ServerSetup.of(Installation.paddock(), directory).soleVoter().start()) {
             Path config = directory.resolve("zoo.cfg");

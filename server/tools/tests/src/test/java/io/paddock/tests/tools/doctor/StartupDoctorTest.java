@@ -91,7 +91,7 @@ class StartupDoctorTest {
             -Xms1000m -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:+AlwaysPreTouch |
             --add-opens java.base/java.lang=ALL-UNNAMED -server -verbose:gc    |
             """)
-    void theJvmJudgesItsFlags(String flags, String named) throws Exception {
+    void theJvmValidatesItsFlags(String flags, String named) throws Exception {
         write("java.env", "SERVER_JVMFLAGS=\"" + flags + "\"");
         assertFinds(atMost(named == null ? null : "blocker environment .*" + named));
     }
@@ -154,7 +154,7 @@ class StartupDoctorTest {
 
     /** The agent has no class, and the ports are taken. So the JVM would fail if it started one of them. */
     @Test
-    void askingTheJvmStartsNoAgentAndWritesNoFile() throws Exception {
+    void checkingTheJvmFlagsStartsNoAgentAndWritesNoFile() throws Exception {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", "com.example.Agent");

@@ -278,7 +278,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void aMissingPermissionIsNotAnsweredWithOverwrite() throws Exception {
+    void theErrorForAMissingPermissionDoesNotSuggestOverwrite() throws Exception {
         create("/shut", "");
         create("/shut/a", "");
         long mistake = write(Op.DELETE, Requests.delete("/shut/a", -1));

@@ -133,7 +133,7 @@ class BuiltInDefaultsTest {
                 "opt/paddock-0.0.9/conf/zoo.cfg",
                 "opt/paddock-0.0.9/data/version-2/snapshot.0"
             })
-    void anotherServersFilesPreventAFirstTryExceptInAClone(String file) throws IOException {
+    void anotherServersFilesDisableTheDefaultsExceptInASourceCheckout(String file) throws IOException {
         config(file);
         assertDefaultsRefused();
         Files.createFile(home.resolve("pom.xml"));

@@ -89,7 +89,7 @@ class ZkBackupScriptTest extends WithOneServer {
     }
 
     @Test
-    void aReadOnlyMemberIsNotCopied() throws IOException {
+    void aReadOnlyServerIsNotBackedUp() throws IOException {
         List<Integer> ports = FreePorts.some(4);
         Files.writeString(Files.createDirectories(server.data()).resolve("myid"), "1\n");
         Files.writeString(

@@ -105,7 +105,7 @@ class SessionStoryTest {
     }
 
     @Test
-    void aPausedClientAndAPartitionAtTheSameTimeAreToldApart() throws Exception {
+    void aPausedClientIsDistinguishedFromASimultaneousPartition() throws Exception {
         Process paused = new ProcessBuilder(
                         Program.JAVA.toString(),
                         "-XX:TieredStopAtLevel=1",
