@@ -41,7 +41,7 @@ class CatchUpFromLogTest {
     @ParameterizedTest
     @ValueSource(strings = {"paddock", "apache"})
     @Tag("extended")
-    void itIsSentTheLogAcrossTheEndOfAnEpochWhileClientsWrite(String kind) throws Exception {
+    void aLaggingServerGetsTheLogAcrossAnEpochChangeWhileClientsWrite(String kind) throws Exception {
         try (TestEnsemble ensemble = ensemble(Installation.named(kind))) {
             leaveTheFirstBehind(ensemble);
             ensemble.server(2).kill(); // The third has the higher number, and leads again.
@@ -68,7 +68,7 @@ class CatchUpFromLogTest {
 
     @Test
     @Tag("extended")
-    void itIsSentALogThatIsLargerThanBothHeapsWhileClientsWrite() throws Exception {
+    void aLaggingServerGetsALogLargerThanBothHeapsWhileClientsWrite() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
                 setup -> setup.jvm("-Xmx96m", "-XX:TieredStopAtLevel=1")
@@ -104,7 +104,7 @@ class CatchUpFromLogTest {
     }
 
     @Test
-    void itIsSentTheTreeIfTheLogIsGone() throws Exception {
+    void aLaggingServerGetsASnapshotIfTheLogIsGone() throws Exception {
         try (TestEnsemble ensemble = ensemble(Installation.paddock())) {
             leaveTheFirstBehind(ensemble);
             // Files.walk would fail if a snapshot in progress were renamed.

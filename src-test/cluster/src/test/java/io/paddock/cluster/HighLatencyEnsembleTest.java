@@ -36,7 +36,7 @@ class HighLatencyEnsembleTest {
 
     @ParameterizedTest(name = "with a ZooKeeper server: {0}")
     @ValueSource(booleans = false)
-    void leadersAreLostAndNothingElse(boolean mixed) throws Exception {
+    void leaderFailuresLoseNoWrites(boolean mixed) throws Exception {
         long seed = Seeds.fresh();
         System.out.println("high latency: -Dseed=" + seed);
         Installation paddock = Installation.paddock();
@@ -76,8 +76,8 @@ class HighLatencyEnsembleTest {
 
     @Test
     @Tag("extended")
-    void aMixedEnsembleLosesNothingWithItsLeader() throws Exception {
-        leadersAreLostAndNothingElse(/* mixed= */ true);
+    void aLeaderFailureInAMixedEnsembleLosesNoWrites() throws Exception {
+        leaderFailuresLoseNoWrites(/* mixed= */ true);
     }
 
     /** It has logged a write that nobody else gets. That is gone when it is back, and behind a restart. */

@@ -25,7 +25,7 @@ class LocalSessionsTest {
     private Path directory;
 
     @Test
-    void sessionsWriteEverywhereAndBecomeKnownToAllWithTheirFirstEphemeral() throws Exception {
+    void localSessionsWriteOnEveryServerAndBecomeGlobalWithTheirFirstEphemeral() throws Exception {
         List<Installation> both = List.of(Installation.paddock(), Installation.apache(), Installation.paddock());
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory,

@@ -25,7 +25,7 @@ class ReadOnlyModeTest {
     private Path directory;
 
     @Test
-    void theLastMemberIsReadUntilOthersComeBack() throws Exception {
+    void theLastServerServesReadsUntilTheOthersRejoin() throws Exception {
         try (TestEnsemble ensemble =
                 TestEnsemble.ofThree(directory, setup -> setup.property("readonlymode.enabled", "true"))) {
             ensemble.start(LIMIT);

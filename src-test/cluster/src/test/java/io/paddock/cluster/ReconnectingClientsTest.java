@@ -34,7 +34,7 @@ class ReconnectingClientsTest {
     Path directory;
 
     @Test
-    void aServerThatIsAloneShowsThemWhatTheyHadAskedFor() throws IOException {
+    void aWriteUnseenAfterAReconnectNeverAppliesOnAStandaloneServer() throws IOException {
         try (ServerProcess server =
                 ServerSetup.of(Installation.paddock(), directory).start()) {
             comeBack(List.of(server), true);
@@ -42,7 +42,7 @@ class ReconnectingClientsTest {
     }
 
     @Test
-    void soDoesEachMemberWhereverTheyHadAsked() throws Exception {
+    void aWriteUnseenAfterAReconnectToAnyServerNeverApplies() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);
             comeBack(List.of(ensemble.server(1), ensemble.server(2), ensemble.server(3)), true);
@@ -52,7 +52,7 @@ class ReconnectingClientsTest {
     /** The last of servers without data is elected. */
     @Test
     @Tag("extended")
-    void soDoesAMemberThatFollowsALeaderOfApacheIfTheyStay() throws Exception {
+    void aWriteUnseenAfterAReconnectToTheSameFollowerNeverAppliesUnderAZooKeeperLeader() throws Exception {
         Installation paddock = Installation.paddock();
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory, List.of(paddock, paddock, Installation.apache()), 0, ServerSetup::beginsWithAQuorum)) {

@@ -33,7 +33,7 @@ class RestoredEnsembleTest {
     Path directory;
 
     @Test
-    void aLostMajorityComesBackAsItWasBeforeTheMistake() throws Exception {
+    void anEnsembleThatLostItsMajorityIsRestoredToAZxidBeforeTheMistake() throws Exception {
         Path backups = directory.resolve("backups");
         try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
             ensemble.start(LIMIT);

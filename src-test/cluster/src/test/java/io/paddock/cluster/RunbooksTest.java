@@ -54,7 +54,7 @@ class RunbooksTest {
 
     /** Epochs that are lower than those of the data, as where a backup is put into another ensemble. */
     @Test
-    void dataAreServedBesideOldEpochFiles() throws Exception {
+    void anEnsembleWithOutdatedEpochFilesServesItsData() throws Exception {
         for (long sid : ensemble.sids()) {
             Files.writeString(ensemble.dataOf(sid).resolve("acceptedEpoch"), "0");
             Files.writeString(ensemble.dataOf(sid).resolve("currentEpoch"), "0");

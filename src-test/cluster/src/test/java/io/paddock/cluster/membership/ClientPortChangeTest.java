@@ -34,7 +34,7 @@ class ClientPortChangeTest {
     private Path directory;
 
     @Test
-    void portsOpenSwapAndCloseTogetherOrNotAtAllAndWhoIsConnectedStays() throws Exception {
+    void clientPortsOpenSwapAndCloseAtomicallyAndConnectedClientsStay() throws Exception {
         TestAuthority authority = TestAuthority.in(directory.resolve("stores"));
         Path own = authority.keyStore("own.pem", TestAuthority.localhost("CN=server"));
         Path trusted = authority.trustStore("trusted.pem");

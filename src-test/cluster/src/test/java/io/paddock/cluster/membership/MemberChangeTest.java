@@ -81,7 +81,7 @@ class MemberChangeTest {
 
     /** Whoever asks is at the leader that leaves, at its successor or at a third one. */
     @Test
-    void eachHandOverIsAnswered() throws Exception {
+    void aReconfigThatDemotesOrPromotesTheLeaderGetsAResponse() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.ofThree(directory, ServerSetup::reconfigurable)) {
             ensemble.start(LIMIT);
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
@@ -107,7 +107,7 @@ class MemberChangeTest {
     }
 
     @Test
-    void clientsFindAMemberWhereItsLineSaysNow() throws Exception {
+    void aReconfigMovesTheClientPortAndKeepsExistingSessions() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory,
                 List.of(Installation.paddock(), Installation.paddock()),

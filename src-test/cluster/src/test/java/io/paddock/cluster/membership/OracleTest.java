@@ -27,7 +27,7 @@ class OracleTest {
 
     @ParameterizedTest(name = "beside {0}")
     @CsvSource({"paddock", "apache"})
-    void eachOfTwoGoesOnAloneInTurnAndTheOtherComesBack(String other) throws Exception {
+    void eitherOfTwoServersContinuesWithTheOraclesPermissionAndTheOtherRejoins(String other) throws Exception {
         List<Installation> servers = List.of(
                 Installation.paddock(), other.equals("apache") ? Installation.apache() : Installation.paddock());
         try (TestEnsemble ensemble = TestEnsemble.of(

@@ -23,7 +23,7 @@ class FullHeapTest {
 
     @Test
     @Tag("extended")
-    void aMemberThatHasServedClientsTakesTheTreeOfItsLeader(@TempDir Path directory) throws Exception {
+    void aServerThatHasServedClientsLoadsItsLeadersSnapshot(@TempDir Path directory) throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
                 setup -> setup.jvm("-Xmx200m")

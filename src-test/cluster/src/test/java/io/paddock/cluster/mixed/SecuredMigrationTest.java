@@ -71,7 +71,7 @@ class SecuredMigrationTest {
     }
 
     @Test
-    void itsMembersAreReplacedUnderLoadAndReplacedBackAndNothingIsLost() throws Exception {
+    void serversMigrateToPaddockAndBackUnderLoadAndLoseNoWrites() throws Exception {
         makeFiles();
         Installation apache = Installation.apache();
         try (TestEnsemble ensemble = TestEnsemble.of(directory, List.of(apache, apache, apache), 0, this::secure)) {
@@ -92,7 +92,7 @@ class SecuredMigrationTest {
 
     @Test
     @Tag("extended")
-    void anObserverBehindAFollowerGetsAVoteAndLosesItWhileOneOfApachesLooksOn() throws Exception {
+    void reconfigPromotesAndDemotesAChainedObserverInAMixedEnsemble() throws Exception {
         makeFiles();
         config.putAll(Map.of(
                 "observerMasterPort",

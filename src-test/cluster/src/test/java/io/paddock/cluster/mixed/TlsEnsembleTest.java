@@ -86,7 +86,7 @@ class TlsEnsembleTest {
     }
 
     @Test
-    void handshakesMayTakeLongerThanConnectingMay() throws Exception {
+    void aHandshakeMayTakeLongerThanTheConnectTimeout() throws Exception {
         try (HighLatencyNetwork network = new HighLatencyNetwork(Duration.ofMillis(150));
                 TestEnsemble ensemble =
                         TestEnsemble.in(network, directory, installations("paddock paddock paddock"), setup -> {
@@ -99,7 +99,7 @@ class TlsEnsembleTest {
     }
 
     @Test
-    void theCertificateOfAClientMakesNoServer() throws Exception {
+    void theElectionPortRejectsAClientCertificate() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory, installations("paddock paddock paddock"), 0, setup -> encrypt(setup, "true", "false"))) {
             ensemble.start(LIMIT);

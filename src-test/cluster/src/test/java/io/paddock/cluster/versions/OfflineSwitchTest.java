@@ -86,7 +86,7 @@ class OfflineSwitchTest {
 
     @Test
     @Tag("extended")
-    void theWayBackIsOpenUntilAClientSendsANewerRequest() throws Exception {
+    void aRollbackWorksUntilAClientSendsANewerRequestType() throws Exception {
         config.put("snapCount", "10");
         startOld();
         RawClient.Session session = write("/old");
