@@ -91,7 +91,7 @@ class DiskFillTest {
     }
 
     @Test
-    void standaloneWithoutAutopurgeEndsAtDeletesOnly() throws IOException {
+    void standaloneWithoutAutopurgeReachesTheDeletesOnlyLevel() throws IOException {
         try (ServerProcess server = on(mount("data", SMALL_MB))
                         .config("autopurge.purgeInterval", "0")
                         .start();
@@ -210,7 +210,7 @@ class DiskFillTest {
 
     @ParameterizedTest(name = "server {0} has the small disk, and server 3 leads")
     @ValueSource(ints = {1, 3})
-    void ensembleGoesOnWhenOneDiskFills(int small) throws IOException {
+    void ensembleKeepsServingWhenOneDiskFills(int small) throws IOException {
         try (TestEnsemble ensemble =
                         ensemble(small == 1 ? SMALL_MB : LARGE_MB, LARGE_MB, small == 3 ? SMALL_MB : LARGE_MB);
                 DiskLeak leak = new DiskLeak(ensemble.server(2).port(), 10_000)) {

@@ -27,7 +27,7 @@ class ForeignFilesTest {
     private Path directory;
 
     @Test
-    void aServerTakesThemOverWithAllThatWasAcknowledged() throws IOException, InterruptedException {
+    void aServerTakesOverReadOnlyFilesAndKeepsAllAcknowledgedWrites() throws IOException, InterruptedException {
         ServerSetup setup = Servers.quick(directory);
         try (ServerProcess server = setup.start()) {
             Workload workload = new Workload(server.port(), 2, Seeds.fresh());
@@ -50,7 +50,7 @@ class ForeignFilesTest {
     }
 
     @Test
-    void notWhileTheirServerRuns() throws IOException {
+    void aServerDoesNotTakeOverTheFilesOfARunningServer() throws IOException {
         ServerSetup setup = Servers.quick(directory);
         try (ServerProcess first = setup.start()) {
             assertThat(expectKeptOut(setup.dataDir(), makeForeign(setup.dataDir())))

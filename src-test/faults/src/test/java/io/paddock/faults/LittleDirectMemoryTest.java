@@ -36,7 +36,7 @@ class LittleDirectMemoryTest {
     }
 
     @Test
-    void moreRequestsMayBeOnTheirWayThanThatMemoryHolds(@TempDir Path directory) throws IOException {
+    void requestsInFlightMayExceedTheDirectMemoryLimit(@TempDir Path directory) throws IOException {
         byte[] request = Requests.frame(1, Op.GET_DATA, Requests.read("/" + "x".repeat(1_000_000), false));
         byte[] frame = ByteBuffer.allocate(Integer.BYTES + request.length)
                 .putInt(request.length)

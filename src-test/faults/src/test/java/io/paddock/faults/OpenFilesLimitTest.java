@@ -46,7 +46,7 @@ class OpenFilesLimitTest {
 
     @ParameterizedTest(name = "NIO: {0}")
     @ValueSource(booleans = {false, true})
-    void aServerWhosePortsAreAllFloodedGoesOnServingItsClients(boolean nio) throws IOException {
+    void aServerWhosePortsAreAllFloodedKeepsServingItsClients(boolean nio) throws IOException {
         Machine.assumeProgram("sh");
         Machine.assumeAddress("127.0.0.2");
         ServerSetup setup = onlyVoter().property("io.netty.transport.noNative", String.valueOf(nio));
