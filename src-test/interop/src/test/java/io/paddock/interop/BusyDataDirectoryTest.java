@@ -35,7 +35,8 @@ class BusyDataDirectoryTest {
 
     @ParameterizedTest(name = "opened by ZooKeeper: {0}")
     @ValueSource(booleans = {true, false})
-    void theyAreOpenedWithAllThatWasAnswered(boolean byApache, @TempDir Path directory) throws IOException {
+    void theFilesOfAKilledServerOpenWithAllAcknowledgedWrites(boolean byApache, @TempDir Path directory)
+            throws IOException {
         int answered;
         try (ServerProcess busy = ServerSetup.of(Installation.paddock(), directory)
                         .property("zookeeper.snapCount", "8000")

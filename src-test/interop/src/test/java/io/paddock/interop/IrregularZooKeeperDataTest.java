@@ -42,7 +42,7 @@ class IrregularZooKeeperDataTest {
     Path directory;
 
     @Test
-    void aServerAloneCountsOnIntoTheNextEpoch() throws IOException, InterruptedException {
+    void dataFromAStandaloneZooKeeperWhoseZxidRolledOverOpensInBothProducts() throws IOException, InterruptedException {
         writeSnapshot(new DataTree(), Zxid.COUNTER_MAX - ZNODES / 2);
         try (ServerProcess apache =
                         ServerSetup.of(Installation.apache(), directory).start();
@@ -69,7 +69,7 @@ class IrregularZooKeeperDataTest {
     }
 
     @Test
-    void aListThatItsReplayHasLostIsRefusedUntilTheOperatorAcceptsThat()
+    void anAclThatZooKeepersReplayLostStopsTheStartUntilTheOperatorAcceptsTheLoss()
             throws IOException, InterruptedException, KeeperException {
         writeSnapshot(treeThatHasLostTheListOfA(), 4);
         assertThatThrownBy(() -> ServerSetup.of(Installation.paddock(), directory)

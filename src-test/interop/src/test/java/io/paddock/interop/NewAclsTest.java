@@ -28,7 +28,7 @@ class NewAclsTest {
     private static final int ZNODES = 12_000;
 
     @Test
-    void itsSnapshotsAreReadAndTheLogGivesEachZnodeItsList(@TempDir Path directory)
+    void zooKeepersSnapshotsLoadAndTheLogRestoresEachZnodesAcl(@TempDir Path directory)
             throws IOException, InterruptedException {
         try (ServerProcess apache = ServerSetup.of(Installation.apache(), directory)
                         .property("zookeeper.snapCount", "4000")

@@ -64,7 +64,7 @@ class ClassNamesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"version.VersionInfoMain", "Version --short", "client.FourLetterWordMain", "Version --long"})
-    void aProgramSaysWhatZooKeepersSays(String line) throws Exception {
+    void aMainClassHasZooKeepersOutputAndExitCode(String line) throws Exception {
         String[] words = (ZOOKEEPER + line).split(" ", -1);
         String[] arguments = List.of(words).subList(1, words.length).toArray(String[]::new);
         Outcome apaches = run(Installation.apache(), words[0], arguments);
@@ -82,7 +82,7 @@ class ClassNamesTest {
     }
 
     @Test
-    void aWordIsAskedWithoutOtherTools() throws Exception {
+    void fourLetterWordMainBehavesAsInZooKeeper() throws Exception {
         try (ServerProcess server =
                 ServerSetup.of(Installation.paddock(), directory).start()) {
             String port = Integer.toString(server.port());
@@ -100,7 +100,7 @@ class ClassNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {SERVER, Installation.SERVER_CLASS})
-    void aStandaloneServerTakesPortFolderTickAndConnections(String program) throws Exception {
+    void aStandaloneServerAcceptsPortDataDirTickTimeAndMaxConnectionsAsArguments(String program) throws Exception {
         int port = FreePorts.one();
         Path data = directory.resolve("data");
         Process server = java(Installation.paddock(), program, Integer.toString(port), data.toString(), "2500", "7")
@@ -119,7 +119,7 @@ class ClassNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1 data 2000 60 5", "port data", "0 data tick", "0 data 2000 many", "missing.cfg"})
-    void whatAStandaloneServerCannotTakeEndsItAsInZooKeeper(String arguments) throws Exception {
+    void invalidArgumentsStopAStandaloneServerAsInZooKeeper(String arguments) throws Exception {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ", -1);
         Outcome ours = run(Installation.paddock(), SERVER, words);
         assertThat(ours.exitCode()).isEqualTo(2);
@@ -138,7 +138,7 @@ class ClassNamesTest {
 
     /** This test has both our server and Apache's client on its class path, the server first. */
     @Test
-    void theNamesAreNotInTheWayOfApachesClient() {
+    void theCompatibilityClassesDoNotShadowZooKeepersClient() {
         assertThat(FourLetterWordMain.class.getMethods())
                 .extracting(Method::getName)
                 .contains("send4LetterWord");

@@ -45,7 +45,7 @@ class DashboardsTest {
     private final Map<String, Map<String, String>> expected = expected();
 
     @Test
-    void aServerAloneHasEveryFamilyOfZooKeepers() throws Exception {
+    void aStandaloneServerExportsEveryZooKeeperMetricFamily() throws Exception {
         ServerSetup setup = ServerSetup.of(Installation.paddock(), directory);
         show(setup);
         try (ServerProcess server = setup.start()) {
@@ -57,7 +57,7 @@ class DashboardsTest {
     }
 
     @Test
-    void aMemberHasThoseOfItsRoleToo() throws Exception {
+    void anEnsembleMemberAlsoExportsTheMetricFamiliesOfItsRole() throws Exception {
         List<Installation> members = Collections.nCopies(4, Installation.paddock());
         try (TestEnsemble ensemble = TestEnsemble.of(directory, members, 1, DashboardsTest::show)) {
             ensemble.start(SOON);

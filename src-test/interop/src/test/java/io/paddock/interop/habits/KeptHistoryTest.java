@@ -34,7 +34,7 @@ class KeptHistoryTest {
     private Path directory;
 
     @Test
-    void historyOfApachesServerStaysUntilSomebodyAsksForPurging() throws IOException {
+    void zooKeepersFilesAreKeptUntilPurgingIsConfigured() throws IOException {
         run(Installation.apache(), 5);
         SortedSet<String> theirs = files();
         assertThat(theirs).hasSizeGreaterThan(8);
@@ -52,7 +52,7 @@ class KeptHistoryTest {
 
     @Test
     @Tag("extended")
-    void autopurgeIsOnUntilApachesServerHasBeenThere() throws IOException {
+    void autopurgeIsOnUntilZooKeeperHasUsedTheDataDirectory() throws IOException {
         assertThat(run(Installation.paddock(), 6)).contains(GOES).doesNotContain(STAYS);
         assertThat(files()).as("the history of the last day").contains("snapshot.0", "log.1");
         run(Installation.apache(), 2);
@@ -62,7 +62,7 @@ class KeptHistoryTest {
     }
 
     @Test
-    void copiesThatPeopleMakeAreNeitherRemovedNorReadEvenIfPurgingIsAskedFor() throws IOException {
+    void manualCopiesOfDataFilesAreNeitherPurgedNorRead() throws IOException {
         run(Installation.paddock(), 6);
         Path data = data();
         Path anyLog = data.resolve(files().stream()

@@ -58,7 +58,7 @@ class NonAsciiPasswordsTest {
      * UTF-8, and opens what either has written.
      */
     @Test
-    void whatIsWrittenIsWhatApachesServerWritesUnderUtf8AndOpensForItsOwnerUnderAnyLocale() throws IOException {
+    void digestsMatchZooKeepersUnderUtf8AndGrantAccessUnderAnyLocale() throws IOException {
         write(Installation.apache(), "C");
         List<String> theirs = write(Installation.apache(), UTF_8);
         for (String locale : LOCALES) {
@@ -83,7 +83,7 @@ class NonAsciiPasswordsTest {
 
     /** Former releases hashed the bytes as they came. */
     @Test
-    void whatBelongsToAHashOfTheBytesOpensForItsOwner() throws IOException, NoSuchAlgorithmException {
+    void aDigestOfTheRawBytesGrantsAccessToItsOwner() throws IOException, NoSuchAlgorithmException {
         for (String locale : LOCALES) {
             try (ServerProcess server = start(Installation.paddock(), locale)) {
                 for (int i = 0; i < LOGINS.size(); i++) {
@@ -107,7 +107,7 @@ class NonAsciiPasswordsTest {
 
     /** A leader judges by what the member says who has the client. */
     @Test
-    void membersWithDifferentCharsetsKnowTheSameOwners() throws IOException {
+    void serversWithDifferentCharsetsAcceptTheSameCredentials() throws IOException {
         Iterator<String> locales = List.of("C", "C.UTF-8", "C").iterator();
         try (TestEnsemble ensemble =
                 TestEnsemble.ofThree(directory, setup -> setup.wrappedIn("env", "LC_ALL=" + locales.next()))) {

@@ -34,7 +34,7 @@ class ReadyLinesTest {
                 "PrepRequestProcessor (sid:0) started, reconfigEnabled=false",
                 "ZooKeeper audit is disabled."
             })
-    void whoConnectsAtTheLineIsServed(String line) throws Exception {
+    void aClientThatConnectsAtTheReadyLogLineIsServed(String line) throws Exception {
         try (ServerProcess server =
                 ServerSetup.of(Installation.underTest(), directory).prepared()) {
             server.begin();
@@ -44,7 +44,7 @@ class ReadyLinesTest {
     }
 
     @Test
-    void aMemberSaysThatTheElectionIsOver() throws Exception {
+    void eachServerLogsTheEndOfTheElection() throws Exception {
         List<Installation> members = Collections.nCopies(3, Installation.underTest());
         try (TestEnsemble ensemble = TestEnsemble.of(directory, members, 0, setup -> {})) {
             ensemble.start(SOON);

@@ -77,7 +77,7 @@ class KerberosFailuresTest {
     }
 
     @Test
-    void aClientWithoutATicketIsToldToRunKinit() {
+    void aClientWithoutATicketIsAdvisedToRunKinit() {
         assertThatThrownBy(
                         () -> SaslLogin.jaas("NoTicket").begin(InetSocketAddress.createUnresolved("localhost", 2181)))
                 .isInstanceOf(SaslException.class)

@@ -89,7 +89,7 @@ class KerberosLoginTest {
         "OURS,    ours,    Worker, worker/host7.example.com@PADDOCK.TEST",
         "OURS,    apaches, Worker, worker/host7.example.com@PADDOCK.TEST"
     })
-    void aPrincipalIsKnownByItsWholeName(ClientKind kind, String server, String section, String id) throws Exception {
+    void theSaslIdIsTheFullPrincipalName(ClientKind kind, String server, String section, String id) throws Exception {
         try (Session session = kind.logIn((server.equals("ours") ? ours : apaches).connectString(), section)) {
             assertThat(session.names()).containsExactly(id);
             String path = "/of-" + section + kind;
@@ -133,7 +133,7 @@ class KerberosLoginTest {
 
     /** After a failure a client would not try again for a minute: that its ticket ages once more shows that it is a new one. */
     @Test
-    void aTicketIsRenewedWhileItsClientIsConnectedAndBeforeTheNextLogin() throws Exception {
+    void aTicketIsRenewedWhileItsClientIsConnectedAndBeforeTheNextAuthentication() throws Exception {
         try (JaasFile file = JaasFile.write(directory.resolve("short.conf"), kdc.section("Short", "short"))) {
             kdc.ticketLife("3s");
             file.useHere();
@@ -157,7 +157,7 @@ class KerberosLoginTest {
     }
 
     @Test
-    void aServerThatTheKdcDoesNotKnowIsNamedToTheUser() {
+    void theClientReportsAServerPrincipalThatTheKdcDoesNotKnow() {
         try (Client client = Client.builder(ours.connectString())
                 .sasl(SaslLogin.jaas("Bob").toServer("zookeeper/elsewhere"))
                 .open()) {
@@ -173,7 +173,7 @@ class KerberosLoginTest {
         "none.keytab, false, none.keytab is missing",
         "Bob.keytab,  false, Bob.keytab has no key for zookeeper/localhost"
     })
-    void aKeyTableWithoutTheKeyIsNamedAtOnce(String table, boolean initiator, String complaint) throws Exception {
+    void aKeytabWithoutTheKeyIsReportedAtOnce(String table, boolean initiator, String complaint) throws Exception {
         String section = """
                 Keyless { com.sun.security.auth.module.Krb5LoginModule required
                     useKeyTab=true storeKey=true keyTab="%s" isInitiator=%s principal="zookeeper/localhost"; };
@@ -188,7 +188,7 @@ class KerberosLoginTest {
     }
 
     @Test
-    void whoComesWithAPasswordIsToldThatNoneIsTaken() {
+    void aClientWithAPasswordLearnsThatTheServerAcceptsNoPasswords() {
         try (Client client = Client.builder(ours.connectString())
                 .sasl(SaslLogin.password("bob", "any"))
                 .open()) {

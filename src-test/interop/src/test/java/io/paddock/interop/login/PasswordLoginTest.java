@@ -104,7 +104,7 @@ class PasswordLoginTest {
 
     @ParameterizedTest(name = "client {0}, server {1}")
     @MethodSource("pairs")
-    void aUserIsKnownByNameAndOpensWhatIsHers(ClientKind kind, String name) throws Exception {
+    void aSaslAclAdmitsOnlyItsUserAndTheSuperUsers(ClientKind kind, String name) throws Exception {
         String servers = server(name).connectString();
         try (Session alice = kind.logIn(servers, "Alice");
                 Session bob = kind.logIn(servers, "Bob");
@@ -131,7 +131,7 @@ class PasswordLoginTest {
     }
 
     @Test
-    void theLogNamesWhoFailedAndWhyAndNoSecret() throws Exception {
+    void aFailureIsLoggedWithTheUserAndTheReasonButNoSecret() throws Exception {
         for (String section : List.of("Wrong", "Unknown")) {
             try (ServerProcess server =
                             setup(Installation.underTest(), "named-" + section).start();
@@ -154,7 +154,7 @@ class PasswordLoginTest {
     /** Seen on the wire, as both clients give up by themselves. */
     @ParameterizedTest
     @ValueSource(strings = {"ours", "apaches"})
-    void aClientWhoseLoginFailsMayStayWithoutOne(String name) throws Exception {
+    void allowSaslFailedClientsKeepsAFailedClientConnectedWithoutASaslId(String name) throws Exception {
         Installation kind = name.equals("ours") ? Installation.underTest() : Installation.apache();
         try (ServerProcess server = setup(kind, "lenient-" + name)
                         .config("allowSaslFailedClients", "true")
@@ -173,7 +173,7 @@ class PasswordLoginTest {
     }
 
     @Test
-    void whatIsAskedOfARefusedClientFailsWithTheReason() {
+    void requestsOfARejectedClientFailWithTheReason() {
         try (Client client = Client.builder(ours.connectString())
                 .sasl(SaslLogin.password("bob", "wrong-secret"))
                 .open()) {
@@ -189,7 +189,7 @@ class PasswordLoginTest {
 
     @ParameterizedTest
     @EnumSource(ClientKind.class)
-    void whereLoginsAreRequiredTheOneWhoHasLoggedInIsServedAndNobodyElse(ClientKind kind) throws Exception {
+    void aServerThatRequiresSaslServesOnlyAuthenticatedClients(ClientKind kind) throws Exception {
         try (ServerProcess server = setup(Installation.underTest(), "strict-" + kind)
                 .config("sessionRequireClientSASLAuth", "true")
                 .start()) {
@@ -206,7 +206,7 @@ class PasswordLoginTest {
     }
 
     @Test
-    void anotherMechanismIsNamedInTheLogWithoutItsSecret() throws IOException {
+    void anUnsupportedMechanismIsLoggedWithoutItsSecret() throws IOException {
         try (RawClient client = RawClient.session(ours.port())) {
             client.call(OpCode.SASL.code(), Requests.sasl("\0bob\0bob-secret".getBytes(StandardCharsets.UTF_8)));
             awaitLog(ours, "this server accepts only DIGEST-MD5");

@@ -88,7 +88,7 @@ class PeerLoginTest {
     @ParameterizedTest(name = "members {0} with {1} lines")
     @CsvSource({"oao, 0 1 0", "aoo, 1 2 1", "oao, 2 3 2"})
     @Tag("extended")
-    void whateverIsMixedWhileLoginsAreIntroducedServes(String kinds, String introduced) throws Exception {
+    void anEnsembleServesAtEveryStepOfEnablingQuorumSasl(String kinds, String introduced) throws Exception {
         String jaas = JaasFile.write(directory.resolve("jaas.conf"), PASSWORDS).path();
         List<String> lines =
                 List.of("quorum.auth.enableSasl", "quorum.auth.learnerRequireSasl", "quorum.auth.serverRequireSasl");
@@ -105,7 +105,7 @@ class PeerLoginTest {
     }
 
     @Test
-    void aMemberWithAnotherPasswordStaysOutsideAndTheOthersServe() throws Exception {
+    void aServerWithAWrongPasswordCannotJoinAndTheOthersServe() throws Exception {
         String jaas = JaasFile.write(directory.resolve("jaas.conf"), PASSWORDS).path();
         int[] made = {0};
         try (TestEnsemble ensemble = TestEnsemble.of(directory, members("ooo"), 0, setup -> {

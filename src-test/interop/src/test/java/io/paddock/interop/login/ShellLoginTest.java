@@ -60,12 +60,12 @@ class ShellLoginTest {
     }
 
     @Test
-    void itIsWhomTheFileSays() throws Exception {
+    void theShellAuthenticatesAsTheUserInTheJaasFile() throws Exception {
         assertThat(shell(bob("right-secret"), "whoami")).contains("sasl: bob");
     }
 
     @Test
-    void itSaysWhyItIsRefused() throws Exception {
+    void theShellReportsWhyAuthenticationFailed() throws Exception {
         assertThat(shell(bob("wrong-secret"), "ls", "/"))
                 .contains("KeeperErrorCode = AuthFailed for /")
                 .contains(
@@ -74,7 +74,7 @@ class ShellLoginTest {
     }
 
     @Test
-    void withoutASectionItGoesOnAndSaysSo() throws Exception {
+    void theShellWarnsAndContinuesWithoutAClientSection() throws Exception {
         assertThat(shell("Other { org.apache.zookeeper.server.auth.DigestLoginModule required; };", "ls", "/"))
                 .contains("No JAAS configuration section named 'Client' was found in")
                 .contains("[zookeeper]");
