@@ -37,7 +37,7 @@ class ApiCompatibilityTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void thisBuildIsBinaryCompatibleWith(Path release) throws IOException {
+    void thisBuildIsBinaryCompatibleWithEachRelease(Path release) throws IOException {
         List<Path> build = new ArrayList<>();
         String names = "paddock-[a-z]+-" + Pattern.quote(Installation.projectVersion()) + "\\.jar";
         for (String module : List.of(

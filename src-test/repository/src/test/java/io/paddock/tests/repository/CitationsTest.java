@@ -110,7 +110,7 @@ class CitationsTest {
     }
 
     @Test
-    void whatIsSaidToKeepARuleExists() throws IOException {
+    void everyClassAndMutationCitedAsEnforcingARuleExists() throws IOException {
         TreeSet<String> names = new TreeSet<>();
         sources().forEach(source -> names.add(source.getFileName().toString().replaceFirst("\\.\\w+$", "")));
         List<String> lost = new ArrayList<>();
