@@ -4,8 +4,8 @@ import io.paddock.common.AuthId;
 import java.util.List;
 
 /**
- * The ACL rules for the scheme of a custom provider. These rules never call the provider, because they run on the event loops and the
- * replica thread.
+ * The ACL rules for the scheme of a custom authentication provider (a plug-in). These rules never call the provider, because they run on
+ * the event loops and the replica thread.
  */
 public record CustomScheme(String name) implements Scheme {
 
@@ -30,9 +30,9 @@ public record CustomScheme(String name) implements Scheme {
         return true;
     }
 
-    /** Only {@code CustomProviders} can accept credentials of this scheme. */
+    /** Always refuses the auth packet. Credentials of this scheme are checked by {@code CustomProviders} instead. */
     @Override
-    public Decision onPacket(byte[] auth, List<AuthId> who) {
-        return Decision.refused(who);
+    public Decision onPacket(byte[] auth, List<AuthId> identities) {
+        return Decision.refused(identities);
     }
 }

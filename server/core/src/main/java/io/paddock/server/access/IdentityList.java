@@ -20,7 +20,7 @@ import java.util.RandomAccess;
 public final class IdentityList extends AbstractList<AuthId> implements RandomAccess {
 
     /** Lists shorter than this are copied instead of sharing an array. */
-    private static final int SHARED_FROM = 16;
+    private static final int SHARED_SIZE_MIN = 16;
 
     private final AuthId[] identities;
     private final int size;
@@ -50,7 +50,7 @@ public final class IdentityList extends AbstractList<AuthId> implements RandomAc
         }
         AuthId[] all = list.toArray(new AuthId[list.size() + 1]);
         all[list.size()] = added;
-        if (all.length < SHARED_FROM) {
+        if (all.length < SHARED_SIZE_MIN) {
             return List.of(all);
         }
         Map<AuthId, Integer> indexes = new HashMap<>();
