@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
  * Bounds the memory that all event loops use for one purpose. No method blocks: a caller that must wait is called back, in the order of
  * arrival.
  *
- * <p>A ticket is granted while the bytes in use are below the limit. The limit is therefore exceeded by one ticket at most, and a ticket of
- * any size is eventually granted. Thread-safe.
+ * <p>A caller requests bytes with a {@link Ticket}. A ticket is granted while the bytes in use are below the limit. The limit is therefore
+ * exceeded by one ticket at most, and a ticket of any size is eventually granted. Thread-safe.
  */
 public final class ByteSemaphore {
 
@@ -30,7 +30,7 @@ public final class ByteSemaphore {
         }
     }
 
-    /** Immutable. Tickets wait only while the limit is reached. */
+    /** The immutable state of the semaphore. The list of waiting tickets is empty unless the limit is reached. */
     private record State(long usedBytes, List<Ticket> waiting) {}
 
     private final long bytesMax;

@@ -11,6 +11,10 @@ import java.util.stream.Stream;
 /**
  * Tracks the estimated heap usage of the connections and watches of all event loops against a limit. Each loop reports its part and
  * enforces the limit on its own connections. Thread-safe.
+ *
+ * <p>The usage has two components: the fixed cost of the connections, and their <em>state</em>. The state consists of watches, identities
+ * and everything else that clients add to a connection. When the usage is too high, the server <em>evicts</em> a client by closing its
+ * connection.
  */
 public final class ClientMemory {
 
@@ -48,7 +52,7 @@ public final class ClientMemory {
         return new ClientMemory(() -> NO_LIMIT, 0);
     }
 
-    /** The part of one event loop. Only that loop may call its methods. */
+    /** The memory usage of one event loop. Only that loop may call these methods. */
     public final class Part {
         private long reportedConnectionBytes;
         private long reportedStateBytes;
@@ -58,10 +62,7 @@ public final class ClientMemory {
 
         private Part() {}
 
-        /**
-         * Replaces the previous report. Both values are in bytes. The state consists of watches and everything else that clients add to
-         * their connections.
-         */
+        /** Sets this loop's current usage for connections and for their state. Both values are in bytes. */
         public void report(long connections, long state) {
             if (connections != reportedConnectionBytes || state != reportedStateBytes) {
                 connectionBytes.addAndGet(connections - reportedConnectionBytes);
@@ -100,7 +101,10 @@ public final class ClientMemory {
         return connectionBytes.get() + stateBytes.get() + sessionlessBytes.get();
     }
 
-    /** Accounts for sockets that have not requested a session. They may use only free memory, so {@link #exceeds} ignores them. */
+    /**
+     * Accounts for sockets that have not requested a session yet. They may use only the memory that the sessions leave free, so
+     * {@link #exceeds} ignores them.
+     */
     public void addSessionless(long bytes) {
         sessionlessBytes.addAndGet(bytes);
     }
@@ -110,7 +114,7 @@ public final class ClientMemory {
         return connectionBytes.get() + stateBytes.get() + furtherBytes > limitBytes() / 100 * percent;
     }
 
-    /** Returns true if the sessions use more than the limit and the overdraft together. */
+    /** Returns true if the sessions exceed the limit by more than the tolerated amount, {@code overdraftBytes}. */
     public boolean exceedsOverdraft() {
         return exceeds(100, -overdraftBytes);
     }
@@ -154,7 +158,7 @@ public final class ClientMemory {
         evictions.set(slotOf(sessionId), new Eviction(sessionId, bytes, nowMs + EVICTION_MS));
     }
 
-    /** Returns the bytes that recently did not fit for this session, or 0. */
+    /** Returns the bytes that the session needed when it was evicted, or 0 if it was not evicted recently. */
     public long evictedBytes(long sessionId, long nowMs) {
         Eviction last = evictions.get(slotOf(sessionId));
         return last != null && last.sessionId == sessionId && nowMs < last.untilMs ? last.bytes : 0;

@@ -3,8 +3,8 @@ package io.paddock.server.flow;
 import io.paddock.common.protocol.TrackedXid;
 
 /**
- * One connection's account with {@link FlowControl}: its read quota, its outstanding requests and its queued output. Only this class turns
- * reading from the connection on and off. Reading stops in the first three of these states:
+ * The flow-control state of one connection within its loop's {@link FlowControl}: its read quota, its outstanding requests and its queued
+ * output. Only this class turns reading from the connection on and off. Reading stops in the first three of these states:
  *
  * <ul>
  *   <li><em>Paused:</em> too many requests are outstanding, or the connection's {@link WriteWindow} is full.
@@ -19,12 +19,12 @@ import io.paddock.common.protocol.TrackedXid;
 public final class Credit {
 
     /**
-     * The request size that adds 1 to a request's weight. Requests count by weight, so the default limit of 1,000 admits 16 MB instead of 1
-     * GB.
+     * A request has a weight of 1, plus 1 for each multiple of this size. The limit on outstanding requests counts weight, so its default
+     * of 1,000 admits 16 MB instead of 1 GB.
      */
     public static final int BYTES_PER_WEIGHT = 16 << 10;
 
-    /** Bounds the requests that have no weight, such as pings. */
+    /** The maximum number of outstanding requests that have no weight, such as pings. */
     private static final int WEIGHTLESS_MAX = 4096;
 
     /** The number of bytes that are read while the socket's send buffer is full, so that the server still receives the client's pings. */
@@ -65,9 +65,9 @@ public final class Credit {
 
     /** Returns whether the transport should read from the socket, given the bytes that it has read and not delivered. */
     public boolean wantsBytes(int bufferedBytes) {
-        boolean farAhead = quota.hasWaitingFrames() && bufferedBytes >= flow.readBytes();
+        boolean hasBufferedEnough = quota.hasWaitingFrames() && bufferedBytes >= flow.readBytes();
         return framesWanted
-                && !farAhead
+                && !hasBufferedEnough
                 && !memory.isWaiting()
                 && (bytesReadWhileFull < READ_WHILE_FULL_BYTES || transport.isWritable());
     }
@@ -93,7 +93,10 @@ public final class Credit {
         }
     }
 
-    /** Returns false if this complete frame must wait for {@code onMemory}, which may run on any thread. */
+    /**
+     * Reserves heap for decoding a complete frame. Returns false if the frame must wait until {@code onMemory} runs, which may be on any
+     * thread.
+     */
     public boolean tryReserveHeap(int frameBytes, Runnable onMemory) {
         return memory.tryReserveHeap(frameBytes, onMemory);
     }
@@ -182,7 +185,10 @@ public final class Credit {
         }
     }
 
-    /** Moves this connection's requests between the active and the blocked totals. */
+    /**
+     * Sets whether the connection is blocked. {@link FlowControl} keeps separate totals for blocked connections, so this moves the
+     * connection's requests to the other total.
+     */
     public void setBlocked(boolean value) {
         if (blocked != value) {
             flow.add(0, -weight, -waiting, blocked);
@@ -219,7 +225,7 @@ public final class Credit {
 
     // Output.
 
-    /** May abort the connection. */
+    /** Accounts for flushed output. Aborts the connection if too much output is queued for a slow client. */
     public void onFlushed(long bytes, boolean socketWasFull) {
         outbound.onFlushed(bytes, socketWasFull);
     }

@@ -10,8 +10,9 @@ import java.util.function.LongSupplier;
  * Applies backpressure to the connections of one event loop (server semantics, section 12; decision 0032). This class tracks the loop's
  * totals, and each connection's {@link Credit} tracks that connection's part.
  *
- * <p>Requests of blocked connections count only against blocked connections. Otherwise one stuck client would limit every other client to a
- * single request at a time.
+ * <p>A connection is <em>paused</em> while the loop does not read from it because too many requests are outstanding. It is <em>blocked</em>
+ * while its read requests wait for a slow client or for memory. The requests of blocked connections limit only blocked connections.
+ * Otherwise one stuck client would limit every other client to a single request at a time.
  *
  * <p>Owned by the event loop.
  */
@@ -20,17 +21,22 @@ public final class FlowControl {
     /** The number of requests that all busy connections share in one loop iteration. This is a few tens of milliseconds of work. */
     static final int ITERATION_REQUESTS = 16_384;
 
-    /** The minimum share of one connection. With fewer requests per read, system calls would be most of the work. */
+    /** The minimum number of requests that one connection may deliver per iteration. With fewer, system calls would be most of the work. */
     static final int READER_REQUESTS_MIN = 16;
 
     private static final int ITERATION_BYTES = 16 << 20;
     static final int READ_BYTES_MIN = 2 << 10;
     static final int READ_BYTES_MAX = 64 << 10;
 
-    /** Paused connections together may exceed the limit by this multiple of it, which saves system calls. */
+    /**
+     * The paused connections together may exceed the limit on outstanding requests by this multiple of that limit. This saves system calls.
+     */
     private static final long EXCESS_FACTOR = 16;
 
-    /** The loop borrows at least this many requests at a time, so that loops seldom contend for the pool. */
+    /**
+     * A loop that exceeds its limit on outstanding requests borrows further quota from a {@link SharedPool}. It borrows at least this many
+     * requests at a time, so that loops seldom contend for the pool.
+     */
     private static final int LOAN_REQUESTS = 64;
 
     /** The loop reports the memory of its requests in steps of this size, to reduce contention on the shared counter. */
@@ -44,7 +50,7 @@ public final class FlowControl {
 
     private int outstanding;
 
-    /** The weight of the outstanding requests of connections that are not blocked. */
+    /** The total {@linkplain Credit#BYTES_PER_WEIGHT weight} of the outstanding requests of connections that are not blocked. */
     private int activeWeight;
 
     private int blockedWeight;
@@ -63,7 +69,7 @@ public final class FlowControl {
     private long requestBytes;
     private long reportedRequestBytes;
 
-    /** The bytes reserved for huge responses until the next flush. */
+    /** The bytes reserved until the next flush for huge responses, which are larger than the loop's reusable buffers. */
     private long responseBytes;
 
     private boolean stopped;
@@ -97,7 +103,7 @@ public final class FlowControl {
         return admitted;
     }
 
-    /** A write counts until the replica responds, even if its connection closes first. */
+    /** Counts a write as admitted. The write remains counted until the replica responds, even if its connection closes first. */
     public void onWriteSubmitted() {
         admitted++;
     }
@@ -127,15 +133,16 @@ public final class FlowControl {
      * TCP slows the client down.
      */
     public int readBytes() {
-        int each = ITERATION_BYTES / (1 + scheduledReaders + arrivedReaders + readersWithoutMemory + paused.size());
-        return Math.max(READ_BYTES_MIN, Math.min(READ_BYTES_MAX, each));
+        int bytesPerReader =
+                ITERATION_BYTES / (1 + scheduledReaders + arrivedReaders + readersWithoutMemory + paused.size());
+        return Math.max(READ_BYTES_MIN, Math.min(READ_BYTES_MAX, bytesPerReader));
     }
 
     public void endOfIteration() {
         arrivedReaders = 0;
     }
 
-    /** Resumes the paused connections that are within the limit again, and returns unused borrowed requests to the shared pool. */
+    /** Resumes the paused connections that are within the limit again, and returns unused borrowed quota to the shared pool. */
     public void afterFlush() {
         if (responseBytes > 0) {
             memory().responses().add(-responseBytes);
@@ -169,13 +176,13 @@ public final class FlowControl {
     }
 
     private boolean isWithinLimit() {
-        int lacking = activeWeight - limits.outstandingMax() - borrowed;
-        if (lacking <= 0) {
+        int shortfall = activeWeight - limits.outstandingMax() - borrowed;
+        if (shortfall <= 0) {
             return true;
         }
-        int loan = limits.spareRequests().borrow(Math.max(lacking, LOAN_REQUESTS));
+        int loan = limits.spareRequests().borrow(Math.max(shortfall, LOAN_REQUESTS));
         borrowed += loan;
-        return loan >= lacking;
+        return loan >= shortfall;
     }
 
     /** Returns the read quota of one connection. The quota drops to 1 when many connections are paused. */

@@ -4,7 +4,8 @@ package io.paddock.server.flow;
  * The limits of one event loop.
  *
  * @param outstandingMax this loop's share of {@code globalOutstandingLimit}
- * @param spareRequests lets a busy loop exceed its share; without it, more cores would mean shorter pipelines for a single client
+ * @param spareRequests a pool of quota from which a busy loop borrows to exceed its share; without the pool, more cores would mean shorter
+ *     pipelines for a single client
  */
 public record FlowLimits(
         int outstandingMax,

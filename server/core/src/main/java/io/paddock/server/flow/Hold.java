@@ -5,7 +5,7 @@ package io.paddock.server.flow;
  * ZooKeeper's throttle metrics instead.
  */
 public enum Hold {
-    /** The client's address or identity has exceeded its requests per second. */
+    /** The client's address or identity has exceeded its limit on requests per second. */
     RATE_LIMIT,
     /** The connection has used its read quota for this iteration of the event loop. */
     READ_QUOTA,
@@ -20,16 +20,16 @@ public enum Hold {
     /** A large read waits because the responses queued for all clients use too much memory. */
     OUTPUT_MEMORY,
     /**
-     * All output of a connection waits, because the server may be partitioned and the session could expire while its client considers it
-     * valid.
+     * All output of a connection waits until the leader confirms the session. The server may be partitioned from the quorum, and any
+     * response would make the client believe that its session is still valid.
      */
     UNCONFIRMED_SESSION,
     /** Reads wait until the loop has sent a backlog of watch events. */
     EVENT_BACKLOG,
-    /** Reads wait for the next iteration, because earlier reads have used the work budget. */
+    /** Reads wait for the next iteration, because earlier reads have used up the {@link WorkBudget}. */
     WORK_BUDGET,
     /** A write waits for an earlier request of its connection. */
     EARLIER_REQUEST,
-    /** Writes wait for the writes of other clients. */
+    /** Writes wait briefly, so that they are committed in one batch with the writes of other clients. */
     WRITE_BATCH
 }

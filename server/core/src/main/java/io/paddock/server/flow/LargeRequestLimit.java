@@ -2,7 +2,10 @@ package io.paddock.server.flow;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds the total size of the large requests in flight (client protocol, section 1.4). Thread-safe. Small requests change no shared state. */
+/**
+ * Bounds the total size of the large requests in flight (client protocol, section 1.4). Thread-safe. Small requests are not counted, so
+ * they cause no contention.
+ */
 public final class LargeRequestLimit {
 
     private final AtomicLong bytesInFlight = new AtomicLong();

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Divides the server's memory into shares. A share is only a limit, which the component that uses it enforces. Nothing is allocated in
- * advance.
+ * Divides the server's memory into shares. A share is only a limit: nothing is allocated in advance, and the component that uses the share
+ * enforces the limit. Each method returns one limit, and its comment describes what the limit applies to.
  *
  * <p>{@link #treeBytes} is the heap that remains when all reserved shares are full at the same time. The other shares are not reserved:
  * they use heap that the tree and the reserved shares leave free.
@@ -24,7 +24,10 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
     private static final long EVENT_LOOP_BYTES = 7 * MIB;
 
-    /** Covers the server's own objects, the regions that the garbage collector needs, and the one request by which each share can be exceeded. */
+    /**
+     * The fixed overhead. It covers the server's own objects and the regions that the garbage collector needs. It also allows for each
+     * share being exceeded by one request.
+     */
     private static final long BASE_BYTES = 12 * MIB;
 
     public MemoryBudget {
@@ -33,7 +36,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     // Heap, reserved.
 
-    /** Transactions queued for a learner. At the limit the leader disconnects the learner. */
+    /** The limit on the transactions queued for a learner (a follower or observer). At the limit the leader disconnects the learner. */
     public long learnerQueueBytes() {
         return Math.max(Math.min(64 * MIB, heapBytes / 4), heapBytes / 8);
     }
@@ -47,8 +50,8 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * Transactions kept for a DIFF. At the limit the oldest are dropped. The share is at most half a learner queue, so that all of them can
-     * be sent to a learner.
+     * The limit on the recent transactions that are kept in memory for a DIFF synchronization. At the limit the oldest are dropped. The
+     * limit is at most half of {@link #learnerQueueBytes}, so that all of them can be sent to a learner.
      */
     public long commitLogBytes() {
         return Math.min(learnerQueueBytes() / 2, heapBytes / 8);
@@ -60,14 +63,14 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * Proposals that wait for a quorum. They are part of each learner queue. At the limit the leader delays writes. 16 MiB allow 160 MB/s
-     * if a commit takes 100 ms.
+     * The limit on proposals that wait for a quorum. They are part of each learner queue. At the limit the leader delays writes. 16 MiB
+     * allow 160 MB/s if a commit takes 100 ms.
      */
     public long uncommittedBytes() {
         return Math.min(16 * MIB, heapBytes / 16);
     }
 
-    /** Requests of this server's clients that have no response yet. At the limit busy connections are paused. */
+    /** The limit on the requests of this server's clients that have no response yet. At the limit busy connections are paused. */
     public long requestBytes() {
         return Math.min(16 * MIB, heapBytes / 32);
     }
@@ -85,23 +88,24 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 16;
     }
 
-    /** Cached lists of children, for each event loop. At the limit the cache drops the least recently used list. */
+    /** The limit on each event loop's cache of child lists. At the limit the cache drops the least recently used list. */
     public int listingCacheBytes() {
         // With a heap of at least 256 MB, the minimum fits a list of 1 MB, the most that clients accept by default.
         return (int) Math.max(Math.min(4 * MIB, heapBytes / 256), longResponseBytes() / eventLoops);
     }
 
     /**
-     * The output buffers that one event loop retains for reuse, because allocating a buffer costs more than sending it. The loop retains
-     * half as much for input.
+     * The size of the output buffers that one event loop retains for reuse, because allocating a buffer costs more than sending it. The
+     * loop retains half as much for input.
      */
     public int loopBufferBytes() {
         return (int) Math.max(64 << 10, Math.min(LOOP_BUFFER_BYTES_MAX, heapBytes / 64 / eventLoops));
     }
 
     /**
-     * A pool that all event loops borrow from for the responses of deferred reads, so that writes can overtake reads. At the limit writes
-     * wait. The pool is smaller than one client's outbound share.
+     * The size of a pool from which all event loops borrow memory for the responses of deferred reads. A deferred read is a read that a
+     * later write of the same connection may overtake. When the pool is empty, writes wait for earlier reads. The pool is smaller than
+     * {@link #outboundBytesPerClient}.
      */
     public int deferredReadBytes() {
         return longResponseBytes() / 2;
@@ -135,8 +139,8 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
      * be exceeded by one request.
      */
     public int largestRequestBytes(long usedTreeBytes) {
-        long ofHeap = Math.min(heapBytes / 12, (heapBytes - Math.min(usedTreeBytes, treeBytes())) / 10);
-        return (int) Math.min(1000 * MIB, Math.max(MIB, Math.min(ofHeap, directBytes / 4)));
+        long heapLimit = Math.min(heapBytes / 12, (heapBytes - Math.min(usedTreeBytes, treeBytes())) / 10);
+        return (int) Math.min(1000 * MIB, Math.max(MIB, Math.min(heapLimit, directBytes / 4)));
     }
 
     /** The default limit on the ephemerals of one session. One transaction deletes them all, and needs about 700 bytes of heap per znode. */
@@ -150,27 +154,31 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * How far open connections may exceed {@link #clientStateBytes(long)} when the tree grows, so that one application's leak does not
-     * disconnect the others. It is not reserved: it uses heap that {@link #catchUpQueueBytes} leaves free unless a learner is far behind.
+     * How far open connections may exceed {@link #clientStateBytes(long)} when the tree grows. This keeps an application that leaks znodes
+     * from disconnecting other applications. The amount is not reserved. It uses the heap of {@link #catchUpQueueBytes}, which is free
+     * unless a learner is far behind.
      */
     public long clientOverdraftBytes() {
         return heapBytes / 16;
     }
 
     /**
-     * One multiRead response. Above the limit the request fails. Every event loop may build such a response at the same time, so the limit falls
-     * when there are many loops. It stays above the 1 MB that clients accept by default.
+     * The limit on one multiRead response. Above the limit the request fails. Every event loop may build such a response at the same time,
+     * so the limit falls when there are many loops. It stays above the 1 MB that clients accept by default.
      */
     public int multiReadBytes() {
         return (int) Math.min(Math.min(256 * MIB, heapBytes / 16), Math.max(2 * MIB, heapBytes / 2 / eventLoops));
     }
 
-    /** The default limit on one multiRead request in Keeper's dialect. A decoded request takes up to 6 times its length. */
+    /**
+     * The default limit on one multiRead request from a client that uses ClickHouse Keeper's extensions. A decoded request takes up to 6
+     * times its length.
+     */
     public int keeperMultiReadRequestBytes() {
         return (int) Math.min(16 * MIB, heapBytes / 64);
     }
 
-    /** Responses above {@link #loopBufferBytes} that event loops are building. At the limit large reads wait. */
+    /** The limit on all responses under construction that are larger than {@link #loopBufferBytes}. At the limit large reads wait. */
     public long hugeResponseBytes() {
         return heapBytes / 32;
     }
@@ -180,14 +188,14 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
      * the request fails.
      */
     public int responseBytes(long usedTreeBytes) {
-        long ofHeap = Math.max(heapBytes / 12, (heapBytes - usedTreeBytes) / 4);
-        return (int) Math.min(1024 * MIB, Math.min(ofHeap, directBytes / 2));
+        long heapLimit = Math.max(heapBytes / 12, (heapBytes - usedTreeBytes) / 4);
+        return (int) Math.min(1024 * MIB, Math.min(heapLimit, directBytes / 2));
     }
 
     /**
-     * Committed transactions that wait for the disk (decision 0031). At the limit a learner leaves the quorum; a leader starts delaying
-     * writes at half the limit. The minimum has space for one burst from a leader, in which a large transaction can count up to twice its
-     * size.
+     * The limit on committed transactions that are not yet written to disk (decision 0031). At the limit a learner leaves the quorum; a
+     * leader starts delaying writes at half the limit. The minimum has space for one burst from a leader, in which a large transaction can
+     * count up to twice its size.
      *
      * @param usedBytes the heap usage of all trees and their snapshot copies
      */
@@ -203,36 +211,39 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(1024 * MIB, Math.min(heapBytes / 8, (heapBytes - treeBytes) / 4));
     }
 
-    /** Audit and debug lines that wait for one log appender. At the limit the server waits briefly, and then drops lines. */
+    /** The limit on the audit and debug lines that wait for one log appender. At the limit the server waits briefly, and then drops lines. */
     public long logQueueBytes() {
         return Math.min(16 * MIB, heapBytes / 128);
     }
 
-    /** The results of tracked writes, about 250 bytes each. At the limit the oldest are dropped, and their outcome becomes unknown. */
+    /**
+     * The limit on the write results that the server keeps for clients that have lost a response. Each result takes about 250 bytes. At the
+     * limit the oldest results are dropped, and the server reports those writes as unknown.
+     */
     public long writeResultBytes() {
         return Math.min(64 * MIB, heapBytes / 128);
     }
 
-    /** The observations of an access policy; unused without a policy. At the limit the observations become incomplete. */
+    /** The limit on the client actions that an access policy records; unused without a policy. At the limit the record becomes incomplete. */
     public long accessObservationBytes() {
         return Math.min(32 * MIB, heapBytes / 128);
     }
 
     /**
-     * A search of the transaction logs, or a rebuilt subtree. Formatting the result as text can use the same amount again. At the limit a
-     * page of results ends early, and a rebuild fails.
+     * The limit on the result of a search of the transaction logs, or on a subtree that is rebuilt from them. Formatting the result as text
+     * can use the same amount again. At the limit a page of results ends early, and a rebuild fails.
      */
     public long historyBytes() {
         return Math.min(256 * MIB, heapBytes / 32);
     }
 
-    /** All {@code wchc} and {@code wchp} listings in progress. At the limit the command fails. */
+    /** The limit on all {@code wchc} and {@code wchp} listings in progress. At the limit the command fails. */
     public long watchListBytes() {
         return heapBytes / 3;
     }
 
     /**
-     * The tree plus the old znode versions that a snapshot retains. The snapshot is abandoned when both this limit and
+     * The limit on the tree plus the old znode versions that a snapshot retains. The snapshot is abandoned when both this limit and
      * {@link #snapshotCopyBytes} are exceeded.
      */
     public long treeAndSnapshotBytes() {
@@ -247,7 +258,10 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return treeBytes() + snapshotCopyBytes();
     }
 
-    /** A snapshot that retains more than this many bytes of old znode versions stops yielding to client requests. */
+    /**
+     * A snapshot is normally throttled in favor of client requests. It is no longer throttled once it retains more than this many bytes of
+     * old znode versions.
+     */
     public long pacedSnapshotBytes() {
         return heapBytes / 32;
     }
@@ -260,7 +274,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 16 * 3;
     }
 
-    /** One record of a snapshot or log file. A reader treats a greater length as corruption. */
+    /** The maximum length of one record of a snapshot or log file. A reader treats a greater length as corruption. */
     public long fileRecordBytes() {
         return heapBytes / 8;
     }
@@ -275,7 +289,10 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     // Direct memory. These shares can be full at the same time. Socket reads and TLS use the rest.
 
-    /** Watch events and write responses queued for all clients. At the limit slow clients are disconnected. Large reads wait at twice the limit. */
+    /**
+     * The limit on the watch events and write responses queued for all clients. At the limit slow clients are disconnected. Large reads
+     * wait at twice the limit.
+     */
     public long outboundBytes() {
         return directBytes / 8;
     }
@@ -286,8 +303,8 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * Bytes that were read from clients and wait for the rest of their request. At the limit the connections that have stalled longest are closed.
-     * If direct memory is at most half of the heap, these bytes wait in the heap.
+     * The limit on the bytes of partially received requests. At the limit the connections that have stalled longest are closed. If direct
+     * memory is at most half of the heap, these bytes wait in the heap.
      */
     public long inputBytes() {
         return keepsInputInHeap() ? heapBytes / 4 : directBytes / 3;
@@ -299,8 +316,8 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * Chunks in flight to observers, with separate limits of this size for snapshots and for DIFFs from the log. At the limit further
-     * observers wait.
+     * The limit on the data in flight to synchronizing observers. It applies separately to snapshots and to DIFFs from the log. At the
+     * limit further observers wait.
      */
     public long observerSyncBytes() {
         return directBytes / 8;

@@ -2,7 +2,10 @@ package io.paddock.server.flow;
 
 import java.util.function.LongSupplier;
 
-/** One connection's part of the {@link OutboundLimit}. Aborts the connection when its client is too slow. Owned by the event loop. */
+/**
+ * Tracks the output that is queued for one connection, and counts it toward the {@link OutboundLimit}. Aborts the connection when its
+ * client is too slow. Owned by the event loop.
+ */
 final class OutboundAccount {
 
     /** A client that receives nothing for this long is stuck. */
@@ -17,7 +20,7 @@ final class OutboundAccount {
     /** The output queued after the last flush that left the socket full. */
     private long queuedBytes;
 
-    /** When the socket became full, or the client last received output. */
+    /** The time at which the socket became full, or at which the client last received output. */
     private long progressNanos;
 
     private boolean aborted;
@@ -48,7 +51,7 @@ final class OutboundAccount {
     /**
      * Returns true if the client has received queued output since the previous call.
      *
-     * @param delaysRequests other connections may be waiting for the memory of this connection's requests
+     * @param delaysRequests true if other connections may be waiting for the memory of this connection's requests
      */
     boolean checkProgress(boolean delaysRequests) {
         boolean progress = transport.madeProgress();

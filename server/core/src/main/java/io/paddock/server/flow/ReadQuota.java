@@ -15,7 +15,7 @@ final class ReadQuota {
         READING,
         /** Frames are waiting, and the transport is going to call {@link ReadQuota#tryResume}. */
         SCHEDULED,
-        /** Frames are waiting until the connection may be read again. */
+        /** Frames are waiting until backpressure ends and the loop resumes reading from the connection. */
         PARKED,
         /** The client has disconnected. All its frames are delivered, because the last one may close its session. */
         UNLIMITED

@@ -3,12 +3,19 @@ package io.paddock.server.flow;
 import io.paddock.server.flow.ByteSemaphore.Ticket;
 
 /**
- * One connection's part of the {@link TrafficMemory} for requests. The next frame may have to wait twice: a long frame before it is received, and any
- * frame before it is decoded. The connection is not read while it waits. Owned by the event loop.
+ * Tracks the memory that one connection's requests take from the shared {@link TrafficMemory}.
+ *
+ * <p>The next frame may have to wait for memory twice: a long frame before it is received, and any frame before it is decoded. Each
+ * reservation is a {@link ByteSemaphore.Ticket}. The loop does not read from the connection while a frame waits.
+ *
+ * <p>Owned by the event loop.
  */
 final class RequestAccount {
 
-    /** A connection may always have this much in flight, so a client with a few small requests never waits for other clients' large ones. */
+    /**
+     * A connection may always have this much in flight, so a client with a few small requests never waits for the large requests of other
+     * clients.
+     */
     static final int FREE_BYTES = 16 << 10;
 
     /** The maximum size of pings and most reads. Such frames never wait, because the limit on outstanding requests bounds them. */
@@ -53,7 +60,7 @@ final class RequestAccount {
         return heldBytes >= window.bytes();
     }
 
-    /** Call after the write's bytes are released. */
+    /** Adjusts the {@link WriteWindow} for a completed write. Call after the write's bytes are released. */
     void onWriteAnswered(long writeBytes, long latencyNanos, long zxid) {
         window.onAnswered(writeBytes, heldBytes + writeBytes, latencyNanos, zxid);
     }

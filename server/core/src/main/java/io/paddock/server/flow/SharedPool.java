@@ -2,7 +2,7 @@ package io.paddock.server.flow;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An amount of requests or bytes that event loops borrow and return. Thread-safe. */
+/** A shared quota, counted in requests or in bytes. Event loops borrow from the quota, and return what they no longer need. Thread-safe. */
 public final class SharedPool {
 
     private final AtomicInteger available;
@@ -13,7 +13,9 @@ public final class SharedPool {
 
     /** Returns the amount borrowed, which may be less than wanted. */
     public int borrow(int wanted) {
-        return available() == 0 ? 0 : Math.min(wanted, available.getAndUpdate(had -> Math.max(0, had - wanted)));
+        return available() == 0
+                ? 0
+                : Math.min(wanted, available.getAndUpdate(current -> Math.max(0, current - wanted)));
     }
 
     public void giveBack(int amount) {

@@ -1,11 +1,12 @@
 package io.paddock.server.flow;
 
 /**
- * The memory for requests and responses that the event loops of one term share. Thread-safe.
+ * The memory for requests and responses. All event loops share one instance for as long as the server serves clients without interruption.
+ * Thread-safe.
  *
  * @param frames long frames that are being received or wait to be decoded
  * @param requests decoded requests that have no response yet
- * @param responses huge responses that are built and not yet flushed
+ * @param responses responses larger than {@code loopBufferBytes} that are built and not yet flushed
  * @param loopBufferBytes see {@link MemoryBudget#loopBufferBytes}
  */
 public record TrafficMemory(

@@ -1,6 +1,9 @@
 package io.paddock.server.flow;
 
-/** The operations on one client's socket that flow control needs. Called by the event loop that owns the socket. */
+/**
+ * The operations on one client's socket that flow control needs. Called by the event loop that owns the socket. The transport reports its
+ * events to that loop's shard ({@code SessionShard}), which manages the loop's client connections.
+ */
 public interface Transport {
 
     /** The approximate memory of a queued write, in addition to its bytes. */
@@ -12,7 +15,7 @@ public interface Transport {
     /** Returns the memory used by output that the socket has not accepted yet. */
     long queuedBytes();
 
-    /** Returns true if the client has received some of the output that was queued at the previous call. */
+    /** Returns true if, since the previous call, the client has received some of its queued output. */
     boolean madeProgress();
 
     /** Starts or stops reading. The socket then consults {@link Credit#wantsBytes}, and may still deliver frames that have already arrived. */

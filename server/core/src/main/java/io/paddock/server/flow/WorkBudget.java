@@ -1,9 +1,14 @@
 package io.paddock.server.flow;
 
 /**
- * Bounds the reads that an event loop serves at once. The replica waits while the loop holds the tree lock, and the loop's sockets wait
- * during a burst. So lock holds and bursts both end after a number of requests, response bytes or steps. A step is one visited znode, watch
- * or change.
+ * Limits how many reads an event loop serves without a break. The limits apply to two spans of time:
+ *
+ * <ul>
+ *   <li>A <em>lock hold</em> is the time from acquiring the tree lock to releasing it. The replica thread cannot apply commits meanwhile.
+ *   <li>A <em>burst</em> is the work between two polls of the loop's sockets. No new request is read meanwhile.
+ * </ul>
+ *
+ * <p>The work is measured in requests, response bytes and steps. A step is one visited znode, watch or change.
  *
  * <p>Owned by the event loop.
  */
@@ -20,7 +25,10 @@ public final class WorkBudget {
 
     public static final int HOLD_STEPS = 4096;
 
-    /** A burst ends after the bytes or steps of this many lock holds. The outstanding limit already bounds its requests. */
+    /**
+     * A burst ends after the bytes or steps of this many lock holds. Its requests need no limit here, because the limit on outstanding
+     * requests bounds them.
+     */
     public static final int BURST_HOLDS = 64;
 
     private int requests;

@@ -3,9 +3,9 @@ package io.paddock.server.flow;
 /**
  * Decides whether writes go to the replica at once or wait for the writes of other clients (decision 0017).
  *
- * <p>Clients that wait for each response send their next writes one after another. In an ensemble a batch costs 3 fsyncs and about 30 thread
- * hand-offs, whatever its size, so the first write waits for the others. It waits only for clients that have just received a response and that reacted
- * quickly to the previous one. A single client therefore never waits.
+ * <p>After a commit, synchronous clients send their next writes at slightly different times. In an ensemble a batch costs 3 fsyncs and
+ * about 30 thread hand-offs, whatever its size, so the first write waits for the others. It waits only for clients that have just received
+ * a response and that reacted quickly to the previous one. A single client therefore never waits.
  *
  * <p>Owned by the event loop. Times are monotonic nanoseconds.
  */
@@ -32,7 +32,10 @@ public final class WriteBatcher {
 
     static final long WAIT_NANOS_MAX = 1_000_000;
 
-    /** A new round begins when the batcher gives up waiting for the expected clients. */
+    /**
+     * Identifies the current set of expected clients. A client is expected if it has just received a response and will probably send
+     * another write soon. The number is incremented when the batcher gives up waiting, which clears the set.
+     */
     private long round = 1;
 
     private int expectedClients;
