@@ -4,13 +4,18 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import java.util.Locale;
 
-/** An operation of a client on a path. The admin command {@code access} shows and accepts these names in lower case. */
+/**
+ * An operation of a client on a path. The admin command {@code access} shows and accepts these names in lower case.
+ *
+ * <p>Each action names the permissions that it needs. A client gets those permissions from a <em>grant</em>, which is a rule of the access
+ * policy for one identity and one subtree.
+ */
 public enum Action {
     EXISTS(Grants.STAT),
     READ(Grants.DATA),
     LIST(Acl.READ),
     GET_ACL(Acl.READ | Acl.ADMIN),
-    /** Adds, checks or removes a watch. Each event is checked on its own. */
+    /** Adds, checks or removes a watch. The events of the watch are checked separately, as {@link #EVENT}. */
     WATCH(Grants.STAT),
     WRITE(Acl.WRITE),
     CREATE(Acl.CREATE),
@@ -20,7 +25,10 @@ public enum Action {
     RAISE_VERSIONS(Acl.ADMIN | Acl.WRITE | Acl.CREATE | Acl.DELETE),
     /** Receives a watch event. Without a grant the event is withheld, and no request fails. */
     EVENT(Grants.STAT),
-    /** Restores a watch after a reconnect, possibly before authenticating. Without a grant the watch waits, and no request fails. */
+    /**
+     * Restores a watch after a reconnect, possibly before authenticating. Without a grant the watch stays inactive until the client has the
+     * grant, and no request fails.
+     */
     RESTORE_WATCH(Grants.STAT),
     /** Connects to the server. Only the policy's list of networks restricts this action. */
     CONNECT(0),
@@ -46,7 +54,7 @@ public enum Action {
             case GET_CHILDREN, GET_CHILDREN2, GET_CHILDREN_PAGE, GET_ALL_CHILDREN_NUMBER -> LIST;
             case FILTERED_LIST, LIST_WITH_DATA, LIST_RECURSIVE -> LIST;
             case GET_ACL -> GET_ACL;
-            // Whether a watch still exists shows whether its znode has changed.
+            // These need a grant, because the existence of a watch reveals whether its znode has changed.
             case ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES -> WATCH;
             case SET_DATA, RECONFIG -> WRITE;
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, CREATE_IF_NOT_EXISTS -> CREATE;
@@ -72,14 +80,14 @@ public enum Action {
     }
 
     boolean isAllowedBy(int granted) {
-        return (this == GET_ACL || this == CONNECT) ? isHelpedBy(granted) : (granted & permissions) == permissions;
+        return (this == GET_ACL || this == CONNECT) ? needsAnyOf(granted) : (granted & permissions) == permissions;
     }
 
-    boolean isHelpedBy(int granted) {
+    boolean needsAnyOf(int granted) {
         return (granted & permissions) != 0;
     }
 
-    @SuppressWarnings("EnumOrdinal") // The bit never leaves the process.
+    @SuppressWarnings("EnumOrdinal") // The bit is never stored or sent.
     int bit() {
         return 1 << ordinal();
     }

@@ -18,16 +18,17 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The permissions that a policy grants to one connection. A decision walks one trie per matching identity, regardless of the number of
- * rules. Immutable.
+ * The permissions that a policy grants to one connection. A grant is a rule of the access policy that gives an identity permissions on a
+ * subtree. The grants of each identity are stored in a trie of paths. So a check walks one trie per matching identity, regardless of the
+ * number of rules. Immutable.
  */
 public final class Grants {
     // Permissions that are derived from those in the policy file. Their bits follow the bits of Acl.
-    /** May learn whether the znode exists, and its stat. */
+    /** The permission to learn whether the znode exists, and to read its stat. */
     static final int STAT = 32;
-    /** May read the data, but not necessarily list the children. */
+    /** The permission to read the data, but not necessarily to list the children. */
     static final int DATA = 64;
-    /** The path is an ancestor of a granted prefix. */
+    /** Marks a path that is an ancestor of a granted subtree. */
     private static final int ANCESTOR = 128;
 
     private static final Path CONFIGURATION = Path.of("/zookeeper/config");
@@ -64,12 +65,12 @@ public final class Grants {
         node.here |= node.below | STAT;
     }
 
-    private static PathNode insert(PathNode trie, Path path, int onAncestors) {
+    private static PathNode insert(PathNode trie, Path path, int ancestorBits) {
         PathNode node = trie;
         int slash = 0;
         while (slash < PathNode.knownEnd(path, false)) {
             int end = PathNode.componentEnd(path.utf8(), slash);
-            node.here |= onAncestors;
+            node.here |= ancestorBits;
             PathNode child = node.child(path.utf8(), slash + 1, end);
             node = child != null ? child : node.addChild(path.utf8(), slash + 1, end);
             slash = end;
@@ -128,7 +129,10 @@ public final class Grants {
         return allows(type == WatchEventType.NODE_CHILDREN_CHANGED ? Action.LIST : Action.EVENT, path);
     }
 
-    /** Returns true if a response may contain the path of a znode that the session created, possibly under different grants. */
+    /**
+     * Returns true if a response may reveal the path of a znode that the session has created. The grants may have changed since that
+     * create.
+     */
     public boolean showsCreated(Path path) {
         return allows(Action.CREATE, path) || allows(Action.EXISTS, path);
     }
@@ -141,8 +145,8 @@ public final class Grants {
     }
 
     /**
-     * Returns true if this write, although it lacks a grant, may get the response of a write that changes nothing. Applications create the
-     * ancestors of their subtrees, try to delete them, and expect NodeExists or NotEmpty.
+     * Returns true if this write is <em>tolerated</em>: it has no grant and is not executed, but may get a harmless result instead of
+     * NoAuth. Applications routinely try to create and delete the ancestors of their subtrees, and expect NodeExists or NotEmpty.
      */
     public boolean tolerates(ClientRequest op) {
         if (op instanceof Create) {
@@ -156,8 +160,8 @@ public final class Grants {
     }
 
     /**
-     * Returns true if an event that lacks a grant comes from a recursive watch on an ancestor of a granted path. A client that watches such
-     * an ancestor cannot expect these events.
+     * For an event that the client may not receive, returns true if it was triggered by a recursive watch on an ancestor of a granted
+     * subtree. Such an event is outside the client's own subtrees, so the client cannot expect to receive it.
      */
     public boolean isForeignEvent(Path path, Path watched) {
         return !watched.equals(path) && isAboveAGrant(watched);
@@ -172,8 +176,8 @@ public final class Grants {
     }
 
     /**
-     * A sequential create of {@code /app} creates a sibling of {@code /app}. Unknown flags count as sequential, because a leader of another
-     * version could interpret them that way.
+     * Returns true for a sequential create, which needs a different check: a sequential create of {@code /app} creates a sibling of
+     * {@code /app}. Unknown flags count as sequential, because a leader of another version could interpret them that way.
      */
     static boolean isSequential(ClientRequest op) {
         return op instanceof Create create

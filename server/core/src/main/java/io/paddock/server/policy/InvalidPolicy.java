@@ -1,6 +1,6 @@
 package io.paddock.server.policy;
 
-/** A policy file cannot be used. The message says where and why. */
+/** Thrown when a policy file cannot be used. The message gives the location and the cause. */
 public final class InvalidPolicy extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Counts the actions of each client by path, in bounded memory. A path that is too deep, or has too many siblings, counts as "below" its
- * nearest recorded ancestor. As the memory fills, new paths are truncated earlier, so that the remaining memory goes to new clients and
- * top-level znodes.
+ * Counts the actions of each client by path, in bounded memory. A path that is too deep, or has too many siblings, is truncated: it is
+ * counted in the {@code below} row of its nearest recorded ancestor. As the memory fills, new paths are truncated earlier, so that the
+ * remaining memory goes to new clients and top-level znodes.
  *
  * <p>Owned by its {@link PolicyGuard}.
  */
 public final class Observations {
     /** If {@code below} is true, the row represents the descendants of the path that have no row of their own. */
     public record Row(List<String> identities, String path, boolean below, List<Action> actions, long count) {
-        /** Adds another row of the same client and path. */
+        /** Returns the sum of this row and another row of the same client and path. */
         public Row plus(Row other) {
             List<Action> both = Stream.concat(actions.stream(), other.actions.stream())
                     .distinct()
@@ -60,7 +60,7 @@ public final class Observations {
         return trie;
     }
 
-    /** Returns true if the row did not have this action yet. */
+    /** Counts the action in the client's trie. Returns true if this is the first such action recorded for the path. */
     boolean record(PathNode trie, Action action, Path path, boolean sequential) {
         if (trie == null) {
             return false;

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A node in a trie of path components. A lookup takes a range of a path's bytes, and allocates nothing. The bits are permissions in a
- * {@link Policy}, and actions in {@link Observations}. Accessed by the thread that owns the trie.
+ * A node in a trie of path components. A lookup takes a range of a path's bytes, and allocates nothing. Each node has two bit sets,
+ * {@link #here} and {@link #below}. A {@link Policy} stores permissions in them, and {@link Observations} stores actions. Accessed by the
+ * thread that owns the trie.
  */
 final class PathNode {
     private static final PathNode[] NO_CHILDREN = new PathNode[1];
@@ -35,7 +36,10 @@ final class PathNode {
         this.name = name;
     }
 
-    /** Returns where the last known component ends. The name of a sequential znode is not known yet, and a relative path has no components. */
+    /**
+     * Returns the index at which the last known component of the path ends. For a sequential create this excludes the last component, whose
+     * name is not known yet. Returns 0 for a relative path.
+     */
     static int knownEnd(Path path, boolean sequential) {
         if (path.isRoot() || path.utf8()[0] != '/') {
             return 0;

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The content of one policy file. Immutable. */
+/**
+ * The parsed content of an access policy file, which confines identities to subtrees. In audit mode the server only records what the policy
+ * would refuse. Immutable.
+ */
 public final class Policy {
     /** One {@code grant} line. The permissions are bits of {@link Acl}. */
     public record Rule(int line, Path prefix, AuthId identity, int permissions) {
@@ -79,10 +82,10 @@ public final class Policy {
 
     /** Returns false in audit mode, and for a client that an {@code audit} line names. */
     boolean isEnforcedFor(List<AuthId> identities) {
-        return enforced && audited.stream().noneMatch(identity -> schemes.names(identity, counted(identities)));
+        return enforced && audited.stream().noneMatch(identity -> schemes.names(identity, limitIdentities(identities)));
     }
 
-    private static List<AuthId> counted(List<AuthId> identities) {
+    private static List<AuthId> limitIdentities(List<AuthId> identities) {
         return identities.subList(0, Math.min(identities.size(), IDENTITIES_MAX));
     }
 
@@ -106,7 +109,7 @@ public final class Policy {
         return warnings;
     }
 
-    /** Whether this identity is valid in a grant, although no client can have it. */
+    /** Returns true if this identity is syntactically valid, but no client can ever have it. */
     public boolean neverMatches(AuthId identity) {
         return schemes.isValid(identity) && schemes.mistakeIn(identity) != null;
     }
@@ -134,9 +137,9 @@ public final class Policy {
         if (Identities.isSuper(identities)) {
             return Grants.ALL;
         }
-        List<AuthId> first = counted(identities);
+        List<AuthId> limited = limitIdentities(identities);
         return new Grants(tries.entrySet().stream()
-                .filter(entry -> schemes.names(entry.getKey(), first))
+                .filter(entry -> schemes.names(entry.getKey(), limited))
                 .map(Map.Entry::getValue)
                 .toArray(PathNode[]::new));
     }
@@ -148,7 +151,7 @@ public final class Policy {
                 .filter(rule -> {
                     PathNode trie = new PathNode();
                     Grants.add(trie, rule.prefix, rule.permissions);
-                    return action.isHelpedBy(Grants.permissions(trie, path, false));
+                    return action.needsAnyOf(Grants.permissions(trie, path, false));
                 })
                 .toList();
     }

@@ -14,8 +14,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Applies the server's current policy for one event loop, and records what the loop's clients do. The guard outlives the loop's shards.
- * Owned by that loop.
+ * Applies the server's current access policy for one event loop, and records what the loop's clients do. The records survive when the
+ * server stops serving clients and starts again.
+ *
+ * <p>A client is <em>audited</em> if the access policy does not restrict it, but only records what enforcement would refuse. A
+ * {@link Subject} represents one client under one version of the policy.
+ *
+ * <p>Owned by the event loop.
  */
 public final class PolicyGuard {
     /** Counts and logs what the policy refuses, or would refuse in audit mode. */
@@ -26,9 +31,9 @@ public final class PolicyGuard {
     /**
      * The observations of a guard.
      *
-     * @param used all attempts of audited clients since the server started, except those of the console
-     * @param refused the attempts whose responses the current grants changed, or would have changed
-     * @param filtered the clients whose responses lack only information about other clients: events of a recursive watch, or metrics
+     * @param used all attempts of audited clients since the server started, except those of the web console
+     * @param refused the attempts that got a different response because of the current policy, or would have under enforcement
+     * @param filtered the clients whose responses were only filtered, by omitting watch events or metrics that concern other clients
      * @param started the clients that were audited from the first request of a session
      */
     public record Report(
@@ -82,13 +87,13 @@ public final class PolicyGuard {
         return current;
     }
 
-    /** Returns the subject of a client other than the console. */
+    /** Returns the subject of a client other than the web console. */
     public Subject subject(Subject known, List<AuthId> identities) {
         return subject(known, identities, false);
     }
 
     /** Returns {@code known} if it is still valid, or else a new subject. {@code known} may be null. */
-    @SuppressWarnings("ReferenceEquality") // A connection keeps its list until it authenticates.
+    @SuppressWarnings("ReferenceEquality") // Only authentication replaces a connection's list.
     public Subject subject(Subject known, List<AuthId> identities, boolean isConsole) {
         Policy current = policy();
         return known != null && known.policy == current && known.identities == identities
@@ -141,7 +146,7 @@ public final class PolicyGuard {
         return !client.isEnforced;
     }
 
-    /** Records that a response lacks, or would lack under enforcement, only information about other clients. */
+    /** Records that a response was filtered to omit information about other clients, or would be filtered under enforcement. */
     public void onFiltered(Subject client, Action action) {
         filtered.record(filtered.trieOf(client.names), action, Path.ROOT, false);
     }
@@ -154,7 +159,10 @@ public final class PolicyGuard {
         recordRefusal(client, action, path, false);
     }
 
-    /** Call after checking a request on the connection that has created its session. */
+    /**
+     * Records that the client has been audited since the start of its session. Call after checking a request, unless the connection has
+     * resumed an existing session.
+     */
     public void onRequestOfNewSession(Subject client) {
         if (client.used != null
                 && !client.isStartRecorded
@@ -168,7 +176,10 @@ public final class PolicyGuard {
         return policy().admits(identities) || passesWithoutGrant(subject(null, identities), Action.CONNECT, Path.ROOT);
     }
 
-    /** Call if the result of a {@linkplain Grants#tolerates tolerated} write shows that the write needed a grant. This is not known earlier. */
+    /**
+     * Records a refusal for a {@linkplain Grants#tolerates tolerated} write. Call when the result of the write shows that it needed a grant
+     * after all, which {@link #check(Subject, ClientRequest)} cannot know.
+     */
     public void onGrantNeeded(Subject client, ClientRequest op) {
         if (!client.grants.allows(op) && client.grants.tolerates(op)) {
             recordRefusal(client, Action.of(op.op()), Grants.pathOf(op), false);

@@ -32,7 +32,10 @@ public final class PolicyParser {
     private static final Pattern END = Pattern.compile("(?i)\\h*+end(\\h++(#.*)?)?");
     private static final Pattern DIGEST = Pattern.compile("[^:]*:[A-Za-z0-9+/]{22,}={0,2}");
     private static final Pattern PATH_PATTERN = Pattern.compile("[*?,]|\\[[^\\[]*]|\\{[^{]*}");
-    /** A wildcard certificate really has a name such as {@code *.example.com}. */
+    /**
+     * Matches a {@code *} that was probably meant as a wildcard. It excludes {@code *.example.com}, which is the literal name in a wildcard
+     * certificate.
+     */
     private static final Pattern IDENTITY_PATTERN = Pattern.compile("\\*(?!\\.)");
 
     private static final int SHOWN_CHARS_MAX = 100;
@@ -71,7 +74,7 @@ public final class PolicyParser {
         return END.matcher(line).matches();
     }
 
-    /** Returns a path or an identity as one field of a line. */
+    /** Formats a path or an identity as one field of a line, in quotes if necessary. */
     public static String quote(String field) {
         return field.chars().anyMatch(c -> isSpace(c) || c == '"' || Character.getType(c) == Character.FORMAT)
                 ? '"' + field.replace("\"", "\"\"") + '"'
@@ -124,7 +127,7 @@ public final class PolicyParser {
                 ended = true;
             }
             default ->
-                throw invalid(shown(fields.get(0))
+                throw invalid(redact(fields.get(0))
                         + " is not a keyword; expected mode, network, grant, audit or end, and then a space");
         }
     }
@@ -157,7 +160,7 @@ public final class PolicyParser {
         return fields;
     }
 
-    /** Text that was copied from a web page can have no-break spaces. */
+    /** Returns true for a tab or any Unicode space, because text that was copied from a web page can contain no-break spaces. */
     private static boolean isSpace(int c) {
         return c == '\t' || Character.isSpaceChar(c);
     }
@@ -170,7 +173,8 @@ public final class PolicyParser {
                 text,
                 "ends with a wildcard; name the znode, because a grant covers its whole subtree");
         if (PATH_PATTERN.matcher(text).find()) {
-            warn(shown(text) + " matches only a znode with exactly this name; for several paths, write one grant each");
+            warn(redact(text)
+                    + " matches only a znode with exactly this name; for several paths, write one grant each");
         }
         return path;
     }
@@ -221,8 +225,8 @@ public final class PolicyParser {
         return permissions;
     }
 
-    /** Any field may be a misplaced identity, so this omits what could be a password or a hash. */
-    private static String shown(String field) {
+    /** Quotes a field for a message. Omits anything that could be a password or a hash, because any field may be a misplaced identity. */
+    private static String redact(String field) {
         String start = field.substring(0, Math.min(field.length(), SHOWN_CHARS_MAX));
         return '"' + start.replaceFirst("(?s):.+", ":...").replaceFirst("[A-Za-z0-9+/]{22,}=+", "...") + '"';
     }
@@ -235,7 +239,7 @@ public final class PolicyParser {
 
     private void require(boolean condition, String field, String cause) {
         if (!condition) {
-            throw invalid(shown(field) + " " + cause);
+            throw invalid(redact(field) + " " + cause);
         }
     }
 

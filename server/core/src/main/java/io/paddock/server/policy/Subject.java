@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A connection's identities under one policy. Authentication or a policy reload creates a new subject. Owned by its {@link PolicyGuard},
- * but any thread may call its methods.
+ * A connection's identities, together with the {@link Grants} that one version of the access policy gives them. Authentication or a policy
+ * reload creates a new subject. Owned by its {@link PolicyGuard}, but any thread may call its methods.
  */
 public final class Subject {
     final Policy policy;
@@ -18,7 +18,7 @@ public final class Subject {
     final Grants grants;
     final boolean isEnforced;
     private final boolean isConsole;
-    /** The client's trie in the observations of used paths; null until it is needed. */
+    /** The trie in which {@link Observations} records the paths that this client uses; null until it is needed. */
     PathNode used;
 
     boolean isStartRecorded;
@@ -67,14 +67,14 @@ public final class Subject {
         return reloaded && !enforced().isUnrestricted();
     }
 
-    /** Whether the policy only observes a client that it could restrict. */
+    /** Returns true if the client is audited: the policy would restrict it under enforcement, but currently only records its actions. */
     public boolean isAudited() {
         return !isEnforced && !grants.isUnrestricted();
     }
 
     /**
-     * Returns true if a draft policy should include grants for this client. The console is excluded, because an operator's actions do not
-     * show what an application needs.
+     * Returns true if this client's recorded actions should be used to generate a draft policy. The web console is excluded, because an
+     * operator's actions do not show what an application needs.
      */
     public boolean countsForDraft() {
         return isAudited() && !isConsole;
@@ -84,7 +84,10 @@ public final class Subject {
         return names;
     }
 
-    /** Returns true if a reload lets the client read a subtree that the earlier subject's policy denied to the same identities. */
+    /**
+     * Returns true if the policy was reloaded after {@code earlier} was created, and the client can now read a subtree that the old policy
+     * denied to the same identities.
+     */
     public boolean readsMoreThanUnder(Subject earlier) {
         if (policy.equals(earlier.policy) || !earlier.policy.isEnforcedFor(identities)) {
             return false;
