@@ -13,7 +13,8 @@ import java.util.Map;
  * takes a tenth of the time of a walk over the children, and commits wait for that walk. A list is cached on the second request for it, so
  * a queue that changes between any two requests causes no extra work.
  *
- * <p>The sorted groups of {@link ChildPages} share this cache and its limit.
+ * <p>The cache also holds the groups of {@link ChildPages}, within the same limit. A group is the children that one multi has created,
+ * sorted by name.
  *
  * <p>Belongs to one tree. Used by one thread at a time, under the tree lock.
  */
@@ -22,15 +23,18 @@ final class ChildListCache {
     static final int CHILDREN_MIN = 64;
     static final int LISTS_MAX = 1_024;
 
-    /** The minimum size of a list that is captured and encoded outside the tree lock. Shorter lists take only a few milliseconds to encode. */
+    /**
+     * The minimum size of a list that is captured: frozen as a {@code ChildrenCapture}, and encoded after the tree lock is released.
+     * Shorter lists take only a few milliseconds to encode.
+     */
     static final int CAPTURED_BYTES_MIN = 4 << 20;
 
     private static final long ALL = Long.MIN_VALUE;
 
     /**
-     * Distinguishes a znode's current children from every earlier child list under the same znode number. A new child
-     * is last in the list, and has a later czxid than every child listed before. Without a new child, the count can
-     * only fall.
+     * A fingerprint that differs for every version of a znode's child list, even if the znode's number is reused. Adding a child changes
+     * {@code lastCzxid}, because the new child is last in the list and has the highest czxid. If no child was added, any change lowers
+     * {@code count}.
      */
     private record Children(int count, long lastCzxid, int cversion) {}
 
@@ -85,22 +89,22 @@ final class ChildListCache {
         }
         Children children = new Children(count, tree.czxid(tree.lastChild(node)), tree.cversion(node));
         Key key = new Key(node, ALL);
-        Listing known = byNode.get(key);
-        boolean again = known != null && children.equals(known.children);
-        if (again && known.names != null) {
-            out.raw(known.names, 0, known.names.length);
+        Listing cached = byNode.get(key);
+        boolean isUnchanged = cached != null && children.equals(cached.children);
+        if (isUnchanged && cached.names != null) {
+            out.raw(cached.names, 0, cached.names.length);
             return;
         }
         int from = out.size();
         tree.writeChildren(node, out);
-        boolean keeps = again && out.size() - from <= bytesMax;
-        put(key, new Listing(children, keeps ? Arrays.copyOfRange(out.array(), from, out.size()) : null, null));
+        boolean shouldCache = isUnchanged && out.size() - from <= bytesMax;
+        put(key, new Listing(children, shouldCache ? Arrays.copyOfRange(out.array(), from, out.size()) : null, null));
     }
 
     /** Returns null if the group is not cached. */
     ChildPages.Group group(int parent, long czxid) {
-        Listing known = byNode.get(new Key(parent, czxid));
-        return known == null ? null : known.group;
+        Listing cached = byNode.get(new Key(parent, czxid));
+        return cached == null ? null : cached.group;
     }
 
     void putGroup(int parent, long czxid, ChildPages.Group group) {

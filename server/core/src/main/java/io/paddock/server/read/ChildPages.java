@@ -15,7 +15,8 @@ import java.util.List;
  * Encodes pages of children, ordered by czxid and then by name. The tree keeps the czxid order. The children that one multi has created,
  * called a group here, are sorted by name when a page reaches them.
  *
- * <p>A cursor needs no state on the server. The hints and the cached groups only save time.
+ * <p>The client sends a cursor with each request: the czxid of a group, and an offset within that group. So the server needs no state
+ * between requests. The {@link #hints} and the cached groups only save time.
  *
  * <p>Used by one thread at a time, under the tree lock.
  */
@@ -30,8 +31,8 @@ final class ChildPages {
     private final int namesBytesMax;
 
     /**
-     * Indexed by the hash of a cursor. Each hint is the child before the cursor's group. {@link ChildCursor#seek} validates a hint before
-     * using it.
+     * Starting points for finding the next page, indexed by the hash of its cursor. Each hint is the number of the child just before the
+     * cursor's group. {@link ChildCursor#seek} validates a hint before using it.
      */
     private final int[] hints = new int[HINTS];
 

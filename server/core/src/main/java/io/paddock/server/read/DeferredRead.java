@@ -7,18 +7,19 @@ import io.paddock.server.policy.Grants;
 import java.util.List;
 
 /**
- * A request that a later write of its connection has overtaken. The request must not see that write. Either the event loop claims it and serves it
- * before the write is applied, or the replica looks it up just before.
+ * A read that a later write of its connection has overtaken: the write was submitted before the read was served. The read must not see that
+ * write. So either the event loop <em>claims</em> the read and serves it before the write is applied, or the replica thread looks up its
+ * result just before applying the write.
  *
- * <p>Immutable except for the claim, which the tree lock guards.
+ * <p>Immutable except for the {@code claimed} flag, which the tree lock guards.
  */
 public final class DeferredRead {
 
     /**
      * The result of the replica's lookup, made when the tree was at this zxid.
      *
-     * @param body null if the request needs no tree; several results may share the array
-     * @param growthBytes the amount by which the body exceeds its reservation; released by {@link DeferredReadLookup#release}
+     * @param body null if the request does not read the tree; several results may share the array
+     * @param growthBytes the amount by which the body exceeds the memory reserved for it; released by {@link DeferredReadLookup#release}
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Result(DeferredRead read, long zxid, ErrorCode err, byte[] body, long growthBytes) {}

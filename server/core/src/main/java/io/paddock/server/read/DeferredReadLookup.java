@@ -9,8 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Serves the deferred reads of one event loop on the replica thread. A znode may have grown since the loop reserved memory for a response, so this
- * class bounds the total of such growth.
+ * Looks up the results of one event loop's {@link DeferredRead}s on the replica thread, just before the writes that have overtaken them are
+ * applied. A znode may have grown since the loop reserved memory for a response, so this class limits the <em>growth</em>: the total bytes
+ * by which responses exceed their reservations.
  *
  * <p>Owned by the replica thread, except for {@link #release}.
  */
@@ -39,7 +40,10 @@ public final class DeferredReadLookup {
         this.growthBytesMax = growthBytesMax;
     }
 
-    /** Looks up the unclaimed reads in order, and stops at the first whose response does not fit. Requires the exclusive tree lock. */
+    /**
+     * Looks up the reads in order, skipping those that the event loop has served itself. Stops at the first response that would exceed the
+     * limit on growth. Requires the exclusive tree lock.
+     */
     public List<DeferredRead.Result> lookUp(List<DeferredRead> reads) {
         List<DeferredRead.Result> results = new ArrayList<>();
         for (DeferredRead read : reads) {
@@ -75,7 +79,7 @@ public final class DeferredReadLookup {
         scratch.clear();
         ErrorCode err = nodes.serve(
                 read.request, read.sessionId, read.identities, read.grants, scratch, null, Integer.MAX_VALUE);
-        nodes.takeSteps(); // The next request starts its own count.
+        nodes.takeSteps(); // Resets the count of visited znodes for the next request.
         long growth = growth(read, scratch.size());
         DeferredRead.Result result = null;
         if (err != null && (left >= 0 || growth == 0)) {
@@ -88,7 +92,7 @@ public final class DeferredReadLookup {
         return result;
     }
 
-    /** Repeated reads of a large znode that does not change share one array. */
+    /** Returns a copy of the encoded body. Repeated reads of a large, unchanged znode share one array. */
     private byte[] copyOfBody() {
         if (scratch.size() <= NodeReads.LARGE_BYTES || scratch.size() > SCRATCH_BYTES_MAX) {
             return scratch.toByteArray();

@@ -24,10 +24,11 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * Serves the lists and checks of ClickHouse Keeper's extensions, and the data of its discovery paths.
+ * Serves the lists and checks of ClickHouse Keeper's extensions, and the data of its discovery paths. A discovery path is a well-known path
+ * that Keeper's clients read to learn the server's API version or features.
  *
  * <p>A list can visit many znodes and return few, so a request has a limit on visits as well as on bytes. A list that exceeds either fails
- * with BadArguments. Used by one thread at a time, which must hold the tree lock or own the image.
+ * with BadArguments. Used by one thread at a time, which must hold the tree lock unless it reads from a frozen {@link TreeView.Image}.
  */
 final class KeeperReads {
 
@@ -35,8 +36,8 @@ final class KeeperReads {
     private static final int EXTRA_VISITS = 1 << 20;
 
     /**
-     * Building a long path counts as several visits. Otherwise a failed list would not be charged for that work, because its response
-     * contains no paths.
+     * Each multiple of this length in a path counts as one more visit. Otherwise the work of building long paths would not be counted for a
+     * list that fails, because its response contains no paths.
      */
     private static final int PATH_BYTES_PER_VISIT = 128;
 
@@ -90,7 +91,7 @@ final class KeeperReads {
         return flags;
     }
 
-    /** Call after each request. */
+    /** Returns the number of znodes that the request has visited, and resets the count. Call after each request. */
     long takeVisits() {
         long taken = visits;
         visits = 0;

@@ -14,17 +14,18 @@ import java.util.function.ToIntFunction;
 /**
  * The operator's limits on one multiRead, counted as ZooKeeper 3.9.7 counts them. Zero or less means no limit.
  *
- * @param contentBytesMax bounds the data, plus 4 bytes and the number of characters for each child name; stats and failed parts do not count
+ * @param contentBytesMax the limit on the content of the response. Data counts with its length, and each child name with its number of
+ *     characters plus 4. Stats and failed operations do not count.
  */
 public record MultiReadLimits(int opsMax, long contentBytesMax) {
 
     public static final MultiReadLimits NONE = new MultiReadLimits(0, 0);
 
     /**
-     * Returns a negative number if the request exceeds a limit. Otherwise returns the bytes that Keeper's lists may add, because only serving them
-     * shows their size.
+     * Returns a negative number if the request exceeds a limit. Otherwise returns the bytes that remain for ClickHouse Keeper's list
+     * operations. The size of those lists is not known until they are served.
      *
-     * @param readableNode returns the znode of a part, or {@link Tree#NONE} if the part fails
+     * @param readableNode returns the znode that an operation reads, or {@link Tree#NONE} if the operation fails
      */
     long spareBytes(MultiRead multi, TreeView tree, ToIntFunction<ClientRequest> readableNode) {
         if (opsMax > 0 && multi.ops().size() > opsMax) {
@@ -32,7 +33,7 @@ public record MultiReadLimits(int opsMax, long contentBytesMax) {
         } else if (contentBytesMax <= 0) {
             return Long.MAX_VALUE;
         }
-        // A name has no more characters than bytes, and the tree knows the bytes without visiting the children.
+        // Try the length in bytes first. It is an upper bound on the characters, and needs no visit to the children.
         long spare = spareBytes(multi, tree, readableNode, node -> tree.childrenBytes(node) - Integer.BYTES);
         return spare >= 0 ? spare : spareBytes(multi, tree, readableNode, node -> countNames(tree, node));
     }

@@ -31,8 +31,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Serves the reads of znodes, without setting watches. Used under the tree lock, by one event loop and by the replica, which never hold the
- * lock at the same time. An instance {@linkplain #on on an image} belongs to the event loop, and needs no lock.
+ * Serves the reads of znodes, without setting watches. Used under the tree lock, by one event loop and by the replica thread, which never
+ * hold the lock at the same time.
+ *
+ * <p>An image ({@link TreeView.Image}) is a frozen view of the tree that can be read without the tree lock. Very long reads use an instance
+ * that {@link #on} creates for an image. That instance belongs to the event loop.
+ *
+ * <p>This class also serves ClickHouse Keeper's extensions, through {@link KeeperReads}. A discovery path is a well-known path that
+ * Keeper's clients read to learn the server's API version or features.
  */
 public final class NodeReads {
 
@@ -50,7 +56,10 @@ public final class NodeReads {
 
     private static final int LARGE_CHILD_COUNT = 512;
 
-    /** A multiRead with more parts counts as one step per part, because an exact count would itself take too long. */
+    /**
+     * For a multiRead with more parts than this, {@link #steps} assumes one visited znode per part, because an exact count would itself
+     * take too long.
+     */
     private static final int COUNTED_PARTS_MAX = 1_000;
 
     /** Keeper's flags take 2 or 3 bytes. Longer data at a discovery path belongs to an application. */
@@ -60,7 +69,7 @@ public final class NodeReads {
 
     private final TreeView tree;
 
-    /** Null on an image, which serves only {@linkplain #fitsImage some reads}. */
+    /** Null if this instance reads from an image, which supports only {@linkplain #fitsImage some reads}. */
     private final Tree liveTree;
 
     private final AclRules acls;
@@ -72,7 +81,7 @@ public final class NodeReads {
     private final ChildPages pages;
     private final KeeperReads keeper;
 
-    /** The parts of the last multiRead that ask for a watch, in Keeper's dialect. */
+    /** The parts of the last multiRead that request a watch. Only ClickHouse Keeper's variant of multiRead can do that. */
     private List<WatchedPart> watchedParts = List.of();
 
     /** A part of a multiRead, and its result. */
@@ -110,7 +119,10 @@ public final class NodeReads {
         this.keeper = new KeeperReads(tree, listings, acls, keeperOptions, multiReadBytesMax);
     }
 
-    /** Returns true for the reads that can be served from an image. Plain lists need no image, because {@link ChildListCache} captures them. */
+    /**
+     * Returns true for the reads that can be served from an image. A plain list of children needs no image, because {@link ChildListCache}
+     * freezes very long lists by itself.
+     */
     public static boolean fitsImage(ClientRequest request) {
         return request instanceof MultiRead
                 || request instanceof ListRecursive
@@ -195,7 +207,10 @@ public final class NodeReads {
         return (int) Math.min(Integer.MAX_VALUE, steps);
     }
 
-    /** Returns the number of znodes that pages and Keeper's lists have visited since the last call. They may return far fewer. */
+    /**
+     * Returns the number of znodes visited for pages of children and for Keeper's lists since the last call. The responses may contain far
+     * fewer znodes.
+     */
     public long takeSteps() {
         return pages.takeSteps() + keeper.takeVisits();
     }
@@ -248,7 +263,10 @@ public final class NodeReads {
                         : (long) PART_BYTES * tree.acl(node).size());
     }
 
-    /** Returns the part of {@link #expectedBytes} that consists of captured lists, which need no space in the response's buffer. */
+    /**
+     * Returns the part of {@link #expectedBytes} that consists of very long child lists. They are encoded later, outside the tree lock, and
+     * so need no space in the response's buffer.
+     */
     public long capturedBytes(ClientRequest request) {
         if (request instanceof MultiRead multi) {
             return multi.ops().stream().mapToLong(this::capturedBytes).sum();
@@ -265,7 +283,7 @@ public final class NodeReads {
      * multiRead response would exceed its limit.
      *
      * @param references receives large data and very long lists, which are then not copied into {@code out}; null to always copy
-     * @param bytesMax the limit; a multiRead has its own limit too
+     * @param bytesMax the limit on the size of the body; a multiRead has an additional limit
      */
     public ErrorCode serve(
             ClientRequest request,

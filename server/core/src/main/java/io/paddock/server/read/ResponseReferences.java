@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The parts of a connection's responses that are too large to copy under the tree lock. Each part belongs at an offset of the connection's buffer.
+ * The parts of a connection's responses that are too large to copy under the tree lock. Each part is inserted at an offset of the
+ * connection's output buffer when the output is sent. A part is either a reference to existing bytes, or a frozen list of children
+ * ({@link ChildrenCapture}) that is encoded later.
  *
  * <p>Owned by the event loop.
  */
@@ -23,12 +25,12 @@ public final class ResponseReferences {
         }
 
         /** Passes the bytes to the consumer, and closes the capture if there is one. */
-        void drainTo(Consumer<Slice> pieces) {
+        void drainTo(Consumer<Slice> consumer) {
             if (bytes != null) {
-                pieces.accept(bytes);
+                consumer.accept(bytes);
             } else {
                 try (children) {
-                    children.encode(pieces);
+                    children.encode(consumer);
                 }
             }
         }
@@ -90,8 +92,8 @@ public final class ResponseReferences {
             if (reference.children == null) {
                 encoded.add(reference);
             } else {
-                reference.drainTo(piece -> {
-                    byte[] copy = Arrays.copyOfRange(piece.in(), piece.from(), piece.from() + piece.length());
+                reference.drainTo(chunk -> {
+                    byte[] copy = Arrays.copyOfRange(chunk.in(), chunk.from(), chunk.from() + chunk.length());
                     encoded.add(new Reference(reference.offset, Slice.of(copy), null));
                 });
             }
@@ -100,17 +102,17 @@ public final class ResponseReferences {
     }
 
     /**
-     * Passes the buffer's bytes to the consumer with each part inserted at its offset, and removes the parts. Requires at least one part. A
-     * piece is valid only during the consumer's call.
+     * Passes the buffer's bytes to the consumer with each part inserted at its offset, and removes the parts. Requires at least one part.
+     * Each slice is valid only during the consumer's call.
      */
-    public void drain(WireOutput buffer, Consumer<Slice> pieces) {
-        int passed = 0;
+    public void drain(WireOutput buffer, Consumer<Slice> consumer) {
+        int position = 0;
         for (Reference reference : references) {
-            pieces.accept(new Slice(buffer.array(), passed, reference.offset - passed));
-            reference.drainTo(pieces);
-            passed = reference.offset;
+            consumer.accept(new Slice(buffer.array(), position, reference.offset - position));
+            reference.drainTo(consumer);
+            position = reference.offset;
         }
-        pieces.accept(new Slice(buffer.array(), passed, buffer.size() - passed));
+        consumer.accept(new Slice(buffer.array(), position, buffer.size() - position));
         references = null;
         length = 0;
     }

@@ -7,7 +7,10 @@ import io.paddock.server.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The properties of a znode that {@code paddock access} needs. No client request reveals whether a znode is a container. */
+/**
+ * The properties of a znode that the {@code paddock access} command needs. The server provides them, because no client request reveals
+ * whether a znode is a container.
+ */
 public record ZnodeFacts(Path path, Lifetime lifetime, int children, boolean openAcl) {
     public enum Lifetime {
         MISSING,
@@ -22,7 +25,10 @@ public record ZnodeFacts(Path path, Lifetime lifetime, int children, boolean ope
 
     private static final int LISTED_CHILDREN_MAX = 256;
 
-    /** Describes the znode, and also the children of the root and the persistent children of a container. The tree must not change meanwhile. */
+    /**
+     * Describes the znode at this path. For the root, the result also describes its children. For a container, it also describes its
+     * persistent children. The tree must not change meanwhile.
+     */
     public static List<ZnodeFacts> around(Tree tree, Path path) {
         int node = tree.find(path);
         ZnodeFacts own = of(tree, path, node);
