@@ -2,7 +2,10 @@ package io.paddock.server.serving;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Whether a server refuses sessions, because an operator has drained it or because it is stopping. Any thread may use it. */
+/**
+ * Tracks whether the server refuses sessions. The server refuses them while it is stopping, and after an operator has drained it (moved its
+ * clients to other servers). Thread-safe.
+ */
 public final class DrainState {
 
     private enum State {

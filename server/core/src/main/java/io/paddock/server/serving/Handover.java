@@ -7,10 +7,18 @@ import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 
-/** Starts a {@link LeaderTransfer}, and tracks it until this server has joined the successor. Owned by the replica thread. */
+/**
+ * A planned hand-over of the leadership. Starts a {@link LeaderTransfer}, and tracks it until this server follows the new leader (the
+ * successor).
+ *
+ * <p>Owned by the replica thread. That thread works in steps: it processes pending events, and then applies what was committed.
+ */
 public final class Handover {
 
-    /** The transfer may take {@link LeaderTransfer#TIMEOUT_MS}. The rest is for the successor to establish its epoch. */
+    /**
+     * The timeout of the whole hand-over: {@link LeaderTransfer#TIMEOUT_MS} for the transfer, plus time for the successor to establish its
+     * epoch.
+     */
     static final long TIMEOUT_MS = LeaderTransfer.TIMEOUT_MS + 2_000;
 
     /**
@@ -36,7 +44,7 @@ public final class Handover {
 
     private LeaderTransfer transfer;
 
-    /** Null until the hand-over has ended. */
+    /** Null until the hand-over has succeeded or failed. */
     private Result result;
 
     Handover(long sid, long requested, boolean beforeStop, long deadlineMs) {
@@ -65,7 +73,7 @@ public final class Handover {
         }
     }
 
-    /** Call after the step that started the hand-over, and after each later step. Returns null until the hand-over has ended. */
+    /** Call after the step that started the hand-over, and after each later step. Returns null while the hand-over is in progress. */
     public Result afterStep(EnsembleRole role, long nowMs) {
         if (result == null) {
             result = resultIn(role);
@@ -82,8 +90,8 @@ public final class Handover {
         } else if (leaderIn(role) == successor) {
             return new Result(successor, null);
         }
-        boolean elects = role instanceof Looking looking && looking.appointed() == Looking.NOBODY;
-        return elects || role.serves()
+        boolean isElecting = role instanceof Looking looking && looking.appointed() == Looking.NOBODY;
+        return isElecting || role.serves()
                 ? Result.failed(
                         "this server resigned, but could not join server " + successor + "; an election decides")
                 : null;

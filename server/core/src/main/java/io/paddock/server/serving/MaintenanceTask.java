@@ -4,10 +4,15 @@ import io.paddock.server.session.GradualClose;
 import io.paddock.server.zab.LeaderTransfer;
 
 /**
- * One planned stop, drain, shed or leadership transfer. It has up to two phases: a {@link Handover}, then a {@link GradualClose}.
+ * Runs one maintenance command: a planned stop, a drain, a shed or a leadership transfer. A <em>drain</em> moves all clients to other
+ * servers and refuses new sessions. A <em>shed</em> moves a percentage of the clients.
  *
- * <p>The replica and the event loops do the work. The task has its own deadline for each phase, so that it ends even if they are stalled.
- * The caller starts one command, and then reports results and the current time until {@link #isDone} returns true. Owned by that caller.
+ * <p>A task has up to two phases. A {@link Handover} moves the leadership, and then a {@link GradualClose} closes connections, spread over
+ * a time window.
+ *
+ * <p>The replica and the event loops do the work. The task has its own deadline for each phase, so that it completes even if they are
+ * stalled. The caller starts one command, and then reports results and the current time until {@link #isDone} returns true. Owned by that
+ * caller.
  */
 public final class MaintenanceTask {
 
@@ -43,7 +48,7 @@ public final class MaintenanceTask {
 
     private static final long COMMAND_WINDOW_MS_MAX = 10_000;
 
-    /** After the window, the last connection may still wait for its responses and for its client. */
+    /** The extra time after the window, in which the last connection waits for its responses and for its client to disconnect. */
     private static final long AFTER_WINDOW_MS = 2_000;
 
     private final long sid;
@@ -54,7 +59,7 @@ public final class MaintenanceTask {
     private long deadlineMs;
     private boolean stops;
 
-    /** The key in the metric of closed connections; null if the command closes none. */
+    /** The label under which the metrics count the closed connections; null if the command closes none. */
     private String reason;
 
     private int percent = 100;
@@ -96,9 +101,9 @@ public final class MaintenanceTask {
         host.startHandover(new Handover(sid, successor, stops, deadlineMs));
     }
 
-    /** The leadership moves first, so that the clients do not reconnect during a leader change. */
-    private void moveClients(String why, boolean handsOver, long nowMs) {
-        reason = why;
+    /** Moves the clients to other servers. Any hand-over comes first, so that the clients do not reconnect during a leader change. */
+    private void moveClients(String closeReason, boolean handsOver, long nowMs) {
+        reason = closeReason;
         if (handsOver) {
             transfer(LeaderTransfer.ANY, nowMs);
         } else {
@@ -106,7 +111,10 @@ public final class MaintenanceTask {
         }
     }
 
-    /** A failed hand-over does not end a stop or a drain. A result that comes after its deadline is ignored. */
+    /**
+     * Called with the result of the hand-over. A stop or a drain continues even if the hand-over has failed. A result that arrives after
+     * the deadline is ignored.
+     */
     public void onHandoverEnded(Handover.Result result, long nowMs) {
         if (phase != Phase.HANDING_OVER) {
             return;
@@ -140,7 +148,7 @@ public final class MaintenanceTask {
         }
     }
 
-    /** Call at {@link #deadlineMs} at the latest. */
+    /** Checks whether the current phase has timed out. Call no later than {@link #deadlineMs}. */
     public void onTime(long nowMs) {
         if (nowMs < deadlineMs) {
             return;

@@ -7,10 +7,13 @@ import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.tree.Tree;
 
 /**
- * One period in which a server serves clients. All connections close when it ends.
+ * A span of time in which a server serves clients without interruption. All connections close when the period ends.
  *
- * <p>An event loop may learn of the end late, when the tree already shows uncommitted transactions (hazard H26). So the loops acquire the
- * tree lock via this object, which refuses their reads once the period is closed.
+ * <p>The replica thread publishes applied transactions as a linked list of {@link Applied} batches, called the <em>stream</em>. Each event
+ * loop follows the stream with its own cursor.
+ *
+ * <p>An event loop may notice the end of the period late, when the tree already shows uncommitted transactions (hazard H26). So the loops
+ * acquire the tree lock through this object, and check {@link #isOpen} before they read.
  *
  * <p>Changed by the replica thread, read by the event loops.
  */
@@ -37,7 +40,7 @@ public final class ServingPeriod implements ReadGate {
         this.cursors = new StreamCursors(first, loops);
     }
 
-    /** Labels the requests of this period's clients; see {@link ServingPeriods#accepts}. */
+    /** Returns the sequence number of this period. Each client request carries it; see {@link ServingPeriods#accepts}. */
     public long number() {
         return number;
     }
@@ -46,7 +49,7 @@ public final class ServingPeriod implements ReadGate {
         return readOnly;
     }
 
-    /** Returns a shard's access to the replica for this period. Call once for each event loop, on any thread. */
+    /** Returns the handles that one event loop needs to serve clients during this period. Call once for each event loop, on any thread. */
     public Term forNextLoop(Submission.Port submissions) {
         return new Term(tree, this, submissions, first, cursors.ofNextLoop());
     }

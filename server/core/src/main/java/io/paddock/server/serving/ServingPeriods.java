@@ -12,7 +12,9 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 
 /**
- * Starts and ends the periods in which a server serves clients. Between two periods, the server refuses connections.
+ * Starts and ends each {@link ServingPeriod}, the span of time in which a server serves clients without interruption. Between two periods,
+ * the server refuses connections. A <em>step</em> is one iteration of the replica thread: it processes pending events, and then applies
+ * what was committed.
  *
  * <ul>
  *   <li>A period starts after the step in which the server joins a quorum. It lasts through a leader change if the replica holds its
@@ -30,10 +32,13 @@ public final class ServingPeriods {
     /** The client port. Each event loop executes the calls asynchronously, in the order in which they were made. */
     public interface Host {
 
-        /** Gives each event loop a shard for this period, and accepts connections. */
+        /** Gives each event loop a new {@code SessionShard} to manage its connections during this period, and accepts connections. */
         void serve(ServingPeriod period);
 
-        /** Closes all connections and refuses new ones. If {@code finish} is true, the shards first deliver the rest of the stream. */
+        /**
+         * Closes all connections and refuses new ones. If {@code finish} is true, the event loops first deliver the events and responses of
+         * all applied batches.
+         */
         void stopServing(boolean finish);
 
         /** Wakes the event loops that this batch concerns, or all of them if it is null. */
@@ -53,7 +58,7 @@ public final class ServingPeriods {
     private final int loops;
     private final Host host;
 
-    private long started;
+    private long lastPeriodNumber;
     private long noQuorumSinceMs;
 
     /** The replica of the current period. */
@@ -75,7 +80,7 @@ public final class ServingPeriods {
 
     /** Call whenever the replica's role changes, within the step. */
     public void onTransition(Replica replica, EnsembleRole from, EnsembleRole to, long nowMs) {
-        if (isReadOnly() && !keepsTree(to)) {
+        if (isReadOnly() && !leavesTreeUnchanged(to)) {
             replica.onReadOnly(false);
             abort();
         }
@@ -107,7 +112,10 @@ public final class ServingPeriods {
         }
     }
 
-    /** Called when the replica stops holding its clients. Call within the step. */
+    /**
+     * Called within a step when the replica stops holding its clients, either because it has a leader again or because their connections
+     * must close.
+     */
     public void onHoldEnded(HoldResult result) {
         if (result.closeReason() == null) {
             host.resumeAccepting();
@@ -124,7 +132,7 @@ public final class ServingPeriods {
         }
         if (servesClients(replica.role())) {
             start(replica);
-        } else if (isReadOnlyDue(nowMs) && keepsTree(replica.role()) && replica.onReadOnly(true)) {
+        } else if (isReadOnlyDue(nowMs) && leavesTreeUnchanged(replica.role()) && replica.onReadOnly(true)) {
             start(replica, true);
         }
     }
@@ -137,7 +145,7 @@ public final class ServingPeriods {
         return options.readOnlyMode() && nowMs - noQuorumSinceMs > options.readOnlyDelayMs();
     }
 
-    private static boolean keepsTree(EnsembleRole role) {
+    private static boolean leavesTreeUnchanged(EnsembleRole role) {
         return role instanceof Looking || role instanceof Discovering || role instanceof Establishing;
     }
 
@@ -149,7 +157,8 @@ public final class ServingPeriods {
     private void start(Replica replica, boolean readOnly) {
         closeFinishing();
         served = replica;
-        ServingPeriod period = new ServingPeriod(++started, readOnly, replica.tree(), treeLock, replica.tail(), loops);
+        ServingPeriod period =
+                new ServingPeriod(++lastPeriodNumber, readOnly, replica.tree(), treeLock, replica.tail(), loops);
         host.serve(period);
         current = period;
     }
@@ -179,7 +188,10 @@ public final class ServingPeriods {
         }
     }
 
-    /** Called after the replica has appended to the stream. At most one batch may be appended between two calls. */
+    /**
+     * Called after the replica has published an {@link Applied} batch to the event loops. At most one batch may be published between two
+     * calls.
+     */
     public void onApplied() {
         ServingPeriod period = current;
         if (period == null) {
@@ -195,16 +207,16 @@ public final class ServingPeriods {
      * dropped too.
      */
     public boolean accepts(long period) {
-        return period == started && (current != null || finishing != null);
+        return period == lastPeriodNumber && (current != null || finishing != null);
     }
 
-    /** Any thread may call this. */
+    /** Returns true during a read-only period. Any thread may call this. */
     public boolean isReadOnly() {
         ServingPeriod period = current;
         return period != null && period.isReadOnly();
     }
 
-    /** Whether a period accepts writes, even if they wait for a new leader. Any thread may call this. */
+    /** Returns true if the current period accepts writes, even if those writes must wait for a new leader. Any thread may call this. */
     public boolean isWritable() {
         ServingPeriod period = current;
         return period != null && !period.isReadOnly();

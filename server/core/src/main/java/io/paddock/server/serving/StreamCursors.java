@@ -7,10 +7,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 /**
- * Tracks the positions of one term's event loops in the {@link Applied} stream, and unlinks the batches that all loops
- * have passed. Dropping the references to those batches is not enough, because a young garbage collection treats every
- * object in the old generation as live. One promoted batch would keep all later batches alive, with their requests and
- * data, until those are promoted too.
+ * The replica thread publishes {@link Applied} batches as a linked list, and each event loop follows that list. This class tracks the
+ * loops' positions during one {@link ServingPeriod}, and unlinks the batches that all loops have passed.
+ *
+ * <p>Dropping the references to those batches is not enough, because a young garbage collection treats every object in the old generation
+ * as live. One promoted batch would keep all later batches alive, with their requests and data, until those are promoted too.
  *
  * <p>Owned by the replica thread, except for {@link #ofNextLoop}.
  */
@@ -37,8 +38,8 @@ final class StreamCursors {
     }
 
     /**
-     * Frees the contents of a large batch once all loops have passed it. The cursors still reference their last batch, and the next multi
-     * may need as much memory again.
+     * Frees the contents of a large batch once all loops have passed it. The batch itself cannot be collected, because the cursors still
+     * point to it, and the next large multi may need that memory.
      */
     private void forgetIfPassedByAll(Applied batch) {
         for (int loop = 0; loop < cursors.length(); loop++) {
@@ -55,9 +56,9 @@ final class StreamCursors {
         }
     }
 
-    private boolean hasCursor(Applied link) {
+    private boolean hasCursor(Applied batch) {
         for (int loop = 0; loop < cursors.length(); loop++) {
-            if (cursors.get(loop) == link) {
+            if (cursors.get(loop) == batch) {
                 return true;
             }
         }
