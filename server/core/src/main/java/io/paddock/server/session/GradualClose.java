@@ -8,14 +8,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Closes some connections of one shard so that their clients move to other servers with as few failed requests as possible. The sessions
- * remain open.
+ * Closes some connections of one {@link SessionShard} (the connections of one event loop), so that their clients move to other servers with
+ * as few failed requests as possible. The sessions remain open.
  *
- * <p>The connections become due one after the other within a window, so that the other servers do not get all reconnects at once. Then:
+ * <p>The closes are spread over a time window, so that the other servers do not get all reconnects at once. Once a connection is due to be
+ * closed:
  *
  * <ol>
- *   <li>A connection closes as soon as it has nothing in flight and has sent nothing since the previous {@link #poll}.
- *   <li>After {@link #IDLE_WAIT_MS} the shard discards its further requests. It closes when all earlier requests have their responses.
+ *   <li>It closes as soon as it has nothing in flight and has sent nothing since the previous {@link #poll}.
+ *   <li>After {@link #IDLE_WAIT_MS} the shard discards the connection's further requests. The connection closes when all earlier requests
+ *       have their responses.
  *   <li>After {@link #RESPONSE_WAIT_MS} it closes in any case.
  * </ol>
  *
@@ -30,16 +32,16 @@ public final class GradualClose {
     static final long RESPONSE_WAIT_MS = 1_000;
 
     /** How long the last clients get to read their responses and close their end. */
-    static final long LINGER_MS = 200;
+    static final long CLIENT_CLOSE_WAIT_MS = 200;
 
     private static final long NANOS_PER_MS = 1_000_000;
 
-    private static final class Due {
+    private static final class DueConnection {
         private final Connection connection;
         private final long sinceMs;
         private long activeMs = Long.MIN_VALUE;
 
-        private Due(Connection connection, long sinceMs) {
+        private DueConnection(Connection connection, long sinceMs) {
             this.connection = connection;
             this.sinceMs = sinceMs;
         }
@@ -50,7 +52,7 @@ public final class GradualClose {
     private final ShardClock clock;
     private final long startNanos;
     private final Consumer<Connection> disconnect;
-    private final List<Due> due = new ArrayList<>();
+    private final List<DueConnection> due = new ArrayList<>();
 
     /** The index in {@link #chosen} of the next connection that becomes due. */
     private int next;
@@ -59,7 +61,7 @@ public final class GradualClose {
     private long lastClosedMs;
 
     /** The number of closed connections whose clients have not closed their end yet. */
-    private int lingering;
+    private int halfClosed;
 
     GradualClose(List<Connection> chosen, long windowMs, ShardClock clock, Consumer<Connection> disconnect) {
         this.chosen = chosen;
@@ -70,47 +72,52 @@ public final class GradualClose {
     }
 
     /** Selects from the connections that have or are requesting a session, from the oldest to the newest. */
-    static List<Connection> choose(Iterable<Connection> connections, BooleanSupplier picks) {
+    static List<Connection> choose(Iterable<Connection> connections, BooleanSupplier selector) {
         List<Connection> chosen = new ArrayList<>();
         for (Connection connection : connections) {
             if (connection.phase() != Connection.Phase.NEW
                     && connection.phase() != Connection.Phase.COMMAND
-                    && picks.getAsBoolean()) {
+                    && selector.getAsBoolean()) {
                 chosen.add(connection);
             }
         }
         return chosen;
     }
 
-    /** Closes the connections that are ready. Call between two bursts. Returns true when nothing is left to do. */
+    /**
+     * Closes the connections that are ready. Call only while the shard is not in the middle of processing received frames. Returns true
+     * when nothing is left to do.
+     */
     public boolean poll() {
         long nowMs = (clock.nanos() - startNanos) / NANOS_PER_MS;
         while (next < chosen.size() && windowMs * next / chosen.size() <= nowMs) {
-            due.add(new Due(chosen.get(next++), nowMs));
+            due.add(new DueConnection(chosen.get(next++), nowMs));
         }
         due.removeIf(each -> each.connection.isDisconnected() || tryClose(each, nowMs));
-        return next == chosen.size() && due.isEmpty() && (lingering == 0 || nowMs - lastClosedMs >= LINGER_MS);
+        return next == chosen.size()
+                && due.isEmpty()
+                && (halfClosed == 0 || nowMs - lastClosedMs >= CLIENT_CLOSE_WAIT_MS);
     }
 
-    private boolean tryClose(Due entry, long nowMs) {
+    private boolean tryClose(DueConnection entry, long nowMs) {
         Connection connection = entry.connection;
         long waitedMs = nowMs - entry.sinceMs;
-        boolean quiet = entry.activeMs == connection.lastActiveMs();
+        boolean idle = entry.activeMs == connection.lastActiveMs();
         entry.activeMs = connection.lastActiveMs();
         if (connection.phase() == Connection.Phase.OPEN && waitedMs >= IDLE_WAIT_MS) {
             connection.moveTo(Connection.Phase.CLOSING);
         }
-        boolean sendsNoMore = connection.phase() == Connection.Phase.CLOSING
-                || (connection.phase() == Connection.Phase.OPEN && quiet);
+        boolean sendsNoMore =
+                connection.phase() == Connection.Phase.CLOSING || (connection.phase() == Connection.Phase.OPEN && idle);
         boolean ready = sendsNoMore && connection.requests().size() == 0;
         if (!ready && waitedMs < RESPONSE_WAIT_MS) {
             return false;
         }
         closed++;
-        lingering++;
+        halfClosed++;
         lastClosedMs = nowMs;
         disconnect.accept(connection);
-        connection.link().closeOutput(() -> lingering--);
+        connection.link().closeOutput(() -> halfClosed--);
         return true;
     }
 

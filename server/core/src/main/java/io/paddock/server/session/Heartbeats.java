@@ -12,8 +12,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Collects the sessions that the replica must keep alive: those whose clients were active, and those whose clients this server kept from sending a
- * ping. Owned by the event loop.
+ * Collects the sessions that the replica must keep alive, for a periodic report. A session is included if its client was active. It is also
+ * included if this server is not reading from the client, and so cannot see its pings. Owned by the event loop.
  */
 final class Heartbeats {
 
@@ -37,7 +37,7 @@ final class Heartbeats {
         }
     }
 
-    /** Returns null if there is nothing to report. */
+    /** Returns the sessions that were active since the previous report, or null if there are none. */
     Submission.Touched report(Collection<Connection> connections, List<Long> resumingSessions) {
         long nowMs = clock.nowMs();
         for (Connection connection : connections) {

@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The connections whose {@link ResponseLease} has expired. They stay open and their writes are still submitted, but their output waits
- * until a leader confirms their sessions again. The replica does not signal that, so the shard polls.
+ * Tracks the <em>muted</em> connections, whose {@link ResponseLease} has expired. A lease expires when no leader has confirmed the session
+ * recently, so the server may be partitioned from the quorum.
+ *
+ * <p>A muted connection stays open and its writes are still submitted, but its output waits until a leader confirms the session again. The
+ * replica does not signal that confirmation, so the event loop polls for it.
  *
  * <p>Owned by the event loop.
  */

@@ -9,9 +9,16 @@ import io.paddock.server.session.pipeline.RequestOrder;
 import io.paddock.server.session.pipeline.StreamCursor;
 
 /**
- * Runs the pending work of a shard. It first does the work that does not need the tree, so a loop with only writes neither waits for the
- * replica nor delays it. Then it takes the tree lock, follows the stream to its end, and serves reads within the {@link WorkBudget}. It
- * finishes a long read after it has released the lock.
+ * Runs the pending work of a {@link SessionShard}, which manages the connections of one event loop. Each run has three phases:
+ *
+ * <ol>
+ *   <li>It does the work that does not need the tree. So a loop with only writes neither waits for the replica nor delays it.
+ *   <li>It takes the tree lock, processes the stream to its end, and serves reads within the {@link WorkBudget}.
+ *   <li>It releases the lock. If a read was too long to serve under the lock, it now serves that read from a frozen view of the tree.
+ * </ol>
+ *
+ * <p>The stream is the linked list of {@code Applied} batches. The replica thread appends a batch when it has applied transactions, and
+ * each event loop follows the list with its own cursor.
  *
  * <p>Owned by the event loop.
  */
@@ -23,10 +30,13 @@ final class Scheduler {
      */
     private static final int BATCHES_BEFORE_LOCK = 4;
 
-    /** Large reads are served first once in this many lock holds, because small reads could otherwise use up every lock hold. */
+    /**
+     * Large reads are served first once in this many acquisitions of the tree lock. Otherwise small reads could use up the work budget
+     * every time.
+     */
     private static final int LARGE_READ_PERIOD = 4;
 
-    private final ReadGate gate;
+    private final ReadGate treeLock;
     private final StreamCursor cursor;
     private final StreamCursor.Listener stream;
     private final ReadyQueue ready;
@@ -37,7 +47,7 @@ final class Scheduler {
     private int lockHolds;
 
     Scheduler(
-            ReadGate gate,
+            ReadGate treeLock,
             StreamCursor cursor,
             StreamCursor.Listener stream,
             ReadyQueue ready,
@@ -45,7 +55,7 @@ final class Scheduler {
             Handshakes handshakes,
             WorkBudget work,
             WakeFilter wakeFilter) {
-        this.gate = gate;
+        this.treeLock = treeLock;
         this.cursor = cursor;
         this.stream = stream;
         this.ready = ready;
@@ -58,26 +68,27 @@ final class Scheduler {
     /**
      * Takes the tree lock at most once, and sends nothing.
      *
-     * @param overloaded the previous burst left work undone, so small reads get priority
+     * @param overloaded true if the loop could not finish its work before it last polled its sockets; small reads then get priority
      */
     void run(boolean overloaded) {
         if (!cursor.isBehind()) { // A lagging cursor advances only under the lock, which slows the stream.
             cursor.advance(BATCHES_BEFORE_LOCK, stream);
         }
-        while (ready.size() > 0 && !needsTree(ready.peek()) && gate.isOpen()) {
+        while (ready.size() > 0 && !needsTree(ready.peek()) && treeLock.isOpen()) {
             order.advance(ready.take(), false);
         }
         if (!ready.isEmpty() || !cursor.isAtEnd()) {
             work.beginLockHold();
-            gate.enter();
+            treeLock.enter();
             try {
                 runLocked(overloaded);
             } finally {
                 wakeFilter.publish();
-                gate.leave();
+                treeLock.leave();
             }
             if (order.finishLongRead()) {
-                // The replica did not wake this loop for batches that trigger the new watches. The read's connection is
+                // The long read may have set watches that the wake filter did not contain yet. So the replica may not
+                // have woken this loop for batches that trigger them. That is harmless: the read's connection is
                 // in the ready queue, so the next run processes those batches.
                 wakeFilter.publish();
             }
@@ -90,7 +101,7 @@ final class Scheduler {
 
     private void runLocked(boolean overloaded) {
         cursor.advance(Integer.MAX_VALUE, stream);
-        if (!gate.isOpen()) { // Check after advancing the cursor: the end of the term may have cut the stream short.
+        if (!treeLock.isOpen()) { // Check after advancing: the cursor stops early if the server has stopped serving.
             ready.clear();
             return;
         }

@@ -7,14 +7,14 @@ import io.paddock.server.policy.Subject;
 import java.util.List;
 
 /**
- * Looks up a connection's grants under the current access policy. Owned by the event loop.
+ * Looks up the permissions ({@link Grants}) that the current access policy gives to a connection. Owned by the event loop.
  *
  * @param guard null without a policy
  */
 public record ClientGrants(PolicyGuard guard) {
     /**
-     * Returns the grants for a request, from the identities that it arrived with and the current policy. The policy is not fixed on
-     * arrival, because a client could delay a read for hours by not reading its socket.
+     * Returns the grants for a request, from the identities that it arrived with and the current policy. The policy from the time of
+     * arrival is not used, because a client could delay a read for hours by not reading its socket.
      */
     public Grants of(Request request) {
         return guard == null
@@ -22,12 +22,12 @@ public record ClientGrants(PolicyGuard guard) {
                 : subject(request.connection(), request.identities()).enforced();
     }
 
-    /** Returns the subject for the connection's current identities. Requires a policy. */
+    /** Returns the {@link Subject} for the connection's current identities, which holds their grants. Requires a policy. */
     public Subject subject(Connection connection) {
         return subject(connection, connection.identities());
     }
 
-    /** Requires a policy. */
+    /** Returns the {@link Subject} for these identities, and caches it in the connection. Requires a policy. */
     public Subject subject(Connection connection, List<AuthId> identities) {
         RequestQueue queue = connection.requests();
         queue.subject =

@@ -4,7 +4,10 @@ import io.paddock.common.AuthId;
 import io.paddock.server.flow.Transport;
 import java.util.List;
 
-/** The transport of one client, as its shard uses it. Called by the event loop that owns both. */
+/**
+ * The network connection of one client, as the session layer sees it. It is called by the shard ({@code SessionShard}) that manages the
+ * connections of its event loop, and only on that loop's thread.
+ */
 public interface ClientLink extends Transport {
 
     /** The heap usage of a connection without TLS: its socket, its queues, its response buffer, and a few watches. */
@@ -15,7 +18,7 @@ public interface ClientLink extends Transport {
         return PLAIN_HEAP_BYTES;
     }
 
-    /** The open connections from this client's address, including this one. */
+    /** Returns the number of open connections from this client's address, including this connection. */
     default int connectionsOfAddress() {
         return 1;
     }
@@ -42,8 +45,8 @@ public interface ClientLink extends Transport {
     SaslStepResult login(byte[] token, List<AuthId> identities);
 
     /**
-     * Passes an auth packet to a custom provider. The transport gives the result to the shard later, never during this call. Returns false if no
-     * provider has this scheme.
+     * Passes an auth packet to a custom authentication provider. The transport gives the result to the shard later, never during this call.
+     * Returns false if no provider has this scheme.
      */
     default boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
         return false;

@@ -21,7 +21,9 @@ public final class Connection {
         /** The replica is opening or resuming the session. */
         OPENING,
         OPEN,
-        /** A SASL step or a custom provider runs on another thread. Later requests wait, because they use the new identities. */
+        /**
+         * A SASL step or a custom authentication provider runs on another thread. Later requests wait, because they use the new identities.
+         */
         AUTHENTICATING,
         /** The last request has arrived. The connection closes after its response. */
         CLOSING,
@@ -30,7 +32,7 @@ public final class Connection {
     }
 
     private final ResponseLease id = new ResponseLease();
-    private final ClientLink link;
+    private final ClientLink transport;
     private final Credit credit;
     private final RequestQueue requests;
     private final Output output = new Output();
@@ -48,11 +50,11 @@ public final class Connection {
 
     private boolean sessionEnded;
 
-    /** True if the connection is in its shard's ready queue. */
+    /** True if the connection is in its event loop's {@code ReadyQueue} of connections that have work. */
     private boolean ready;
 
-    public Connection(ClientLink link, Credit credit, List<AuthId> identities) {
-        this.link = link;
+    public Connection(ClientLink transport, Credit credit, List<AuthId> identities) {
+        this.transport = transport;
         this.credit = credit;
         this.requests = new RequestQueue(credit);
         this.identities = identities;
@@ -64,7 +66,7 @@ public final class Connection {
     }
 
     public ClientLink link() {
-        return link;
+        return transport;
     }
 
     public Credit credit() {
@@ -100,7 +102,7 @@ public final class Connection {
         return phase == Phase.DISCONNECTED;
     }
 
-    /** Returns the read interest that {@code cons} shows. */
+    /** Returns true if the server is reading from this connection. The {@code cons} command shows this as the socket's read interest. */
     public boolean isRead() {
         return !credit.isPaused() && phase != Phase.COMMAND;
     }
@@ -149,7 +151,7 @@ public final class Connection {
         return timeoutMs;
     }
 
-    /** Called when the session was closed or has expired. The connection closes after the responses that are due. */
+    /** Called when the session was closed or has expired. The connection closes after its pending responses are sent. */
     public void onSessionEnded() {
         sessionEnded = true;
         closingFor(DisconnectCause.SESSION_ENDED);
@@ -159,7 +161,7 @@ public final class Connection {
         return sessionEnded;
     }
 
-    /** Returns the code to send for this error. ClickHouse crashes on QuotaExceeded. */
+    /** Returns the code to send for this error. A ClickHouse client gets APIError instead of QuotaExceeded, which would crash it. */
     public int errorCode(int err) {
         return requests.isClickHouse() && err == ErrorCode.QUOTA_EXCEEDED.code() ? ErrorCode.API_ERROR.code() : err;
     }
@@ -196,7 +198,10 @@ public final class Connection {
         return id;
     }
 
-    /** Returns true if the output is withheld because the lease has expired. */
+    /**
+     * Returns true if the output is withheld because the {@link ResponseLease} has expired, which means that no leader has confirmed the
+     * session recently.
+     */
     public boolean isMuted() {
         return output.muted;
     }

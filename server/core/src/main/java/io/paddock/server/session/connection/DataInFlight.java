@@ -11,9 +11,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An upper bound on the data that a connection's writes in flight may store in a znode. Large values are tracked by
- * path, and those of sequential creates as one group. For smaller values only the maximum size is tracked, so the
- * frequent writes of about 1 KB need no lookup.
+ * Tracks an upper bound on the size of the data that a connection's in-flight writes may store in a znode. The server uses the bound to
+ * estimate the response size of a later read on the same connection.
+ *
+ * <p>Large values are tracked by path. Sequential creates have no final path yet, so their large values are tracked as one group. For
+ * smaller values only the maximum size is tracked, so the frequent writes of about 1 KB need no map lookup.
  *
  * <p>Owned by the connection's event loop.
  */
@@ -32,14 +34,14 @@ final class DataInFlight {
         int count;
         int bytes;
 
-        void change(int by, int valueBytes) {
-            count += by;
+        void change(int delta, int valueBytes) {
+            count += delta;
             bytes = count == 0 ? 0 : Math.max(bytes, valueBytes);
         }
     }
 
-    private final MaxSize anywhere = new MaxSize();
-    private final MaxSize sequential = new MaxSize();
+    private final MaxSize smallValues = new MaxSize();
+    private final MaxSize sequentialCreates = new MaxSize();
     private final Map<Path, MaxSize> byPath = new HashMap<>();
 
     /** Returns true if a request of this length can contain enough data to be counted. */
@@ -59,10 +61,10 @@ final class DataInFlight {
     /** Returns an upper bound on the data that the writes may store at this path, ignoring data below {@link #COUNTED_BYTES_MIN}. */
     int bytesAt(Path path) {
         MaxSize atPath = byPath.isEmpty() ? null : byPath.get(path);
-        int unnamed = sequential.count > 0 && endsWithSequence(path)
-                ? Math.max(sequential.bytes, anywhere.bytes)
-                : anywhere.bytes;
-        return Math.max(unnamed, atPath == null ? 0 : atPath.bytes);
+        int anyPathBytes = sequentialCreates.count > 0 && endsWithSequence(path)
+                ? Math.max(sequentialCreates.bytes, smallValues.bytes)
+                : smallValues.bytes;
+        return Math.max(anyPathBytes, atPath == null ? 0 : atPath.bytes);
     }
 
     private static boolean endsWithSequence(Path path) {
@@ -75,30 +77,30 @@ final class DataInFlight {
         return digits == SEQUENCE_DIGITS;
     }
 
-    private void change(ClientRequest write, int by) {
+    private void change(ClientRequest write, int delta) {
         if (write instanceof SetData set) {
-            change(set.path(), set.data(), by);
+            change(set.path(), set.data(), delta);
         } else if (write instanceof Create create) {
             CreateMode mode = CreateMode.of(create.flags());
-            change(mode != null && mode.isSequential() ? null : create.path(), create.data(), by);
+            change(mode != null && mode.isSequential() ? null : create.path(), create.data(), delta);
         } else if (write instanceof Multi multi) {
-            multi.ops().forEach(op -> change(op, by));
+            multi.ops().forEach(op -> change(op, delta));
         }
     }
 
     /** @param path null if it is not known */
-    private void change(Path path, byte[] data, int by) {
+    private void change(Path path, byte[] data, int delta) {
         int bytes = data == null ? 0 : data.length;
         if (bytes >= BY_PATH_BYTES_MIN && path == null) {
-            sequential.change(by, bytes);
+            sequentialCreates.change(delta, bytes);
         } else if (bytes >= BY_PATH_BYTES_MIN) {
             MaxSize atPath = byPath.computeIfAbsent(path, first -> new MaxSize());
-            atPath.change(by, bytes);
+            atPath.change(delta, bytes);
             if (atPath.count == 0) {
                 byPath.remove(path);
             }
         } else if (bytes >= COUNTED_BYTES_MIN) {
-            anywhere.change(by, bytes);
+            smallValues.change(delta, bytes);
         }
     }
 }

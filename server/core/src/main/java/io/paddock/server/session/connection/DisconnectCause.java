@@ -1,6 +1,6 @@
 package io.paddock.server.session.connection;
 
-/** Why the connection of a session ended. The session journal stores these names. */
+/** The reason why a session's connection was closed. The session journal stores these names. */
 public enum DisconnectCause {
     SESSION_CLOSED("the client asked to close the session"),
     SESSION_ENDED("the session had ended"),

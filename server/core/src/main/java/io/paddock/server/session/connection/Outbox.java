@@ -7,17 +7,23 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Collects a shard's output until the tree lock is released, then sends it and closes connections. Owned by the event loop. */
+/**
+ * Collects the output for the connections of one event loop until the tree lock is released, then sends it and closes connections. Owned by
+ * the event loop.
+ */
 public final class Outbox {
 
-    /** A connection keeps a buffer up to this size. Lending small buffers would cost each response two GC write barriers. */
+    /**
+     * A connection keeps a buffer up to this size. Borrowing small buffers from the pool too would cost each response two GC write
+     * barriers.
+     */
     public static final int OWN_BYTES_MAX = 4 << 10;
 
     private static final int FIRST_BYTES = 256;
 
     /**
-     * Larger buffers, which connections borrow until the next flush. The most recently used is first, because it may still be in the CPU
-     * cache.
+     * The pool of larger buffers, which connections borrow until the next flush. The most recently used is first, because it may still be
+     * in the CPU cache.
      */
     private final ArrayDeque<WireOutput> spare = new ArrayDeque<>();
 
@@ -54,7 +60,7 @@ public final class Outbox {
 
     public void closeAfterFlush(Connection connection) {
         if (connection.isMuted()) {
-            of(connection); // Its lease may have been extended since the last poll.
+            of(connection); // Retry the withheld output: a leader may have confirmed the session meanwhile.
         }
         closing.add(connection);
     }
@@ -76,7 +82,8 @@ public final class Outbox {
     private void send(Connection connection) {
         Output output = connection.output();
         if (!output.listed) {
-            // An earlier flush sent this and then failed. The server is stopping and must still close its connections.
+            // An earlier flush sent this output and then threw an exception. The server is stopping now, and must
+            // still close its connections.
             return;
         }
         output.listed = false;
@@ -84,14 +91,14 @@ public final class Outbox {
             output.references().encodeCaptures();
             return;
         }
-        ClientLink link = connection.link();
-        boolean socketWasFull = !link.isWritable();
+        ClientLink transport = connection.link();
+        boolean socketWasFull = !transport.isWritable();
         long bytes = output.length();
-        output.moveTo(link);
-        link.flush();
+        output.moveTo(transport);
+        transport.flush();
         connection.credit().onFlushed(bytes, socketWasFull);
         if (output.buffer.array().length > OWN_BYTES_MAX) {
-            keep(output.buffer);
+            recycle(output.buffer);
             output.buffer = null;
         }
     }
@@ -105,7 +112,7 @@ public final class Outbox {
         return buffer;
     }
 
-    private void keep(WireOutput buffer) {
+    private void recycle(WireOutput buffer) {
         if (buffer.array().length > spareBytesMax) {
             return;
         }

@@ -3,15 +3,18 @@ package io.paddock.server.session.connection;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.read.ResponseReferences;
 
-/** The bytes that the next flush sends to one client. Large data is included by reference, because megabytes would need a new buffer per flush. */
+/**
+ * The bytes that the next flush sends to one client. Large data is included by reference, because copying megabytes would need a new buffer
+ * for each flush.
+ */
 public final class Output {
 
-    /** Null between two flushes if the {@link Outbox} has taken a large buffer back. */
+    /** Null between two flushes if the {@link Outbox} has returned a large buffer to its pool. */
     WireOutput buffer;
 
     /** True if the connection is on the outbox's list for the next flush. */
     boolean listed;
-    /** True while the output waits for the connection's lease to be extended. */
+    /** True while the output is withheld until a leader confirms the session again; see {@link Connection#isMuted}. */
     boolean muted;
 
     private final ResponseReferences references = new ResponseReferences();
@@ -28,11 +31,11 @@ public final class Output {
         return buffer.size() + references.length();
     }
 
-    void moveTo(ClientLink link) {
+    void moveTo(ClientLink transport) {
         if (references.isEmpty()) {
-            link.send(buffer.array(), 0, buffer.size());
+            transport.send(buffer.array(), 0, buffer.size());
         } else {
-            references.drain(buffer, piece -> link.send(piece.in(), piece.from(), piece.length()));
+            references.drain(buffer, chunk -> transport.send(chunk.in(), chunk.from(), chunk.length()));
         }
         buffer.clear();
     }

@@ -85,8 +85,8 @@ public final class Request {
     }
 
     /**
-     * Call when a write is finished. Its batch references the request until every event loop has reached a later batch, but no memory limit
-     * accounts for the body any more.
+     * Frees the body of a finished write. The batch of applied transactions still references this request until every event loop has
+     * reached a later batch, and no memory limit would cover the body during that time.
      */
     public void releaseBody() {
         body = null;
@@ -137,7 +137,7 @@ public final class Request {
         subject = client;
     }
 
-    /** The grants that allowed all of this read when it arrived, or null. */
+    /** Returns the access policy's grants at the time of arrival if they allowed this whole read, or else null. */
     public Grants allowedBy() {
         return allowedBy;
     }
@@ -176,7 +176,7 @@ public final class Request {
         answer = newAnswer;
     }
 
-    /** Returns null unless a later write may overtake this request. */
+    /** Returns the {@link DeferredRead} if this is a read that later writes may overtake, or else null. */
     public DeferredRead deferred() {
         return deferred;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 /** Estimates the heap that a decoded request takes until its response is sent. */
 final class RequestFootprint {
 
-    /** The objects of one request or one operation of a multi, with its result. */
+    /** The heap usage of the objects of one request or one operation of a multi, including its result. */
     private static final int OPERATION_BYTES = 256;
 
     /** The heap usage of one ACL entry, with its identity and two strings. */

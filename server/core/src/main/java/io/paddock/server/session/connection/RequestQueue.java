@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The unanswered requests of one connection, in the order of their arrival. A request moves through these stages, and never overtakes
- * another request:
+ * The requests of one connection that have no response yet, in the order of their arrival. A request moves through these stages, and never
+ * overtakes another request:
  *
  * <ol>
  *   <li><em>Held:</em> a frame that arrived before the session was open or during a SASL step, and is not decoded yet.
  *   <li><em>Received:</em> decoded and charged to the connection's {@link Credit}. The loop's request throttle may keep the request here.
  *   <li><em>Waiting:</em> a read waits for the writes before it; a write waits for the reads before it.
- *   <li><em>In flight:</em> a write that was submitted to the replica, or a deferred read between two such writes. Other reads skip this
- *       stage.
+ *   <li><em>In flight:</em> a write that was submitted to the replica, or a {@link DeferredRead} between two such writes. Deferring a read
+ *       lets later writes be submitted before it is served. Other reads skip this stage.
  * </ol>
  *
  * <p>Only the oldest request can get a response, so responses are in request order. Owned by the event loop.
@@ -37,8 +37,8 @@ public final class RequestQueue {
     private final ArrayDeque<Request> inFlight = new ArrayDeque<>();
     private int waitingWrites;
 
-    /** The deferred reads after the newest write in flight. The next write carries them to the replica. */
-    private final ArrayDeque<DeferredRead> uncarried = new ArrayDeque<>(0);
+    /** The deferred reads after the newest write in flight. They are submitted to the replica together with the next write. */
+    private final ArrayDeque<DeferredRead> unsubmittedReads = new ArrayDeque<>(0);
 
     /** The memory reserved for the responses of deferred reads; 0 only if there is none. */
     private int deferredBytes;
@@ -51,7 +51,7 @@ public final class RequestQueue {
     /** True if a request was dropped, so no later write may take effect. */
     private boolean broken;
 
-    /** Above 0 once the client has asked for Keeper's features. */
+    /** The limit on multiRead requests in ClickHouse Keeper's dialect; 0 until the client has asked for the server's Keeper features. */
     private int keeperMultiReadBytesMax;
 
     private boolean clickHouse;
@@ -61,7 +61,7 @@ public final class RequestQueue {
     /** The number of writes that deleted nothing while the disks allowed only deletes, minus the number that deleted something. */
     private int futileWrites;
 
-    /** The cache of {@link ClientGrants}; null without an access policy. */
+    /** The last result of {@link ClientGrants#subject}, cached; null without an access policy. */
     Subject subject;
 
     private boolean resumed;
@@ -72,7 +72,7 @@ public final class RequestQueue {
         this.credit = credit;
     }
 
-    /** Returns true if another connection has created the session. */
+    /** Returns true if this connection has resumed an existing session. */
     public boolean isResumed() {
         return resumed;
     }
@@ -82,8 +82,8 @@ public final class RequestQueue {
     }
 
     /**
-     * Returns true until the session marker of this connection is applied. Until then the tree may lack writes from the session's older
-     * connections (G5).
+     * Returns true until the session marker of this connection is applied. A session marker is the transaction that the leader commits for
+     * a reconnect. Until it is applied, the tree may lack writes from the session's older connections (guarantee G5).
      */
     public boolean awaitsMarker() {
         return awaitsMarker;
@@ -119,7 +119,10 @@ public final class RequestQueue {
         credit.addWaiting(1);
     }
 
-    /** Called when the client reads one of Keeper's discovery paths. ClickHouse does that first on every connection. */
+    /**
+     * Called when the client reads a path at which Keeper publishes its API version or features. ClickHouse does that first on every
+     * connection.
+     */
     public void markAsClickHouse() {
         clickHouse = true;
     }
@@ -157,12 +160,12 @@ public final class RequestQueue {
         return oldest.isWrite() ? null : oldest;
     }
 
-    /** May return null. */
+    /** Returns the oldest waiting request, or null if there is none. */
     public Request firstWaiting() {
         return waiting.peek();
     }
 
-    /** May return null. */
+    /** Returns the oldest request in flight, or null if there is none. */
     public Request firstInFlight() {
         return inFlight.peek();
     }
@@ -210,11 +213,12 @@ public final class RequestQueue {
             dataInFlight = dataInFlight == null ? new DataInFlight() : dataInFlight;
             dataInFlight.add(write.body());
         }
-        if (uncarried.isEmpty() || write.type() == OpCode.SYNC) { // A sync changes nothing that a read could see.
+        // A sync changes nothing that a read could see.
+        if (unsubmittedReads.isEmpty() || write.type() == OpCode.SYNC) {
             return List.of();
         }
-        List<DeferredRead> overtaken = new ArrayList<>(uncarried);
-        uncarried.clear();
+        List<DeferredRead> overtaken = new ArrayList<>(unsubmittedReads);
+        unsubmittedReads.clear();
         return overtaken;
     }
 
@@ -223,7 +227,7 @@ public final class RequestQueue {
         Request read = takeFirstWaiting();
         read.setDeferred(deferred);
         inFlight.add(read);
-        uncarried.add(deferred);
+        unsubmittedReads.add(deferred);
         deferredBytes += deferred.expectedBytes();
     }
 
@@ -240,8 +244,8 @@ public final class RequestQueue {
         if (deferred != null) {
             deferred.claim();
             deferredBytes -= deferred.expectedBytes();
-            if (uncarried.peek() == deferred) {
-                uncarried.remove();
+            if (unsubmittedReads.peek() == deferred) {
+                unsubmittedReads.remove();
             }
         } else if (oldest.isWrite()) {
             creatingBytes -= creatingBytes(oldest);
@@ -269,7 +273,10 @@ public final class RequestQueue {
         }
     }
 
-    /** Sets the zxid of the completed syncs at the head of the queue. They waited for an earlier read, whose response may have a later zxid. */
+    /**
+     * Sets the zxid of the completed syncs at the head of the queue. They waited for an earlier read, and that read's response may carry a
+     * later zxid. Responses must not go back in time.
+     */
     public void raiseSyncs(long zxid) {
         for (Request next : inFlight) {
             if (next.answer() == null) {
@@ -291,7 +298,10 @@ public final class RequestQueue {
         return broken;
     }
 
-    /** Drops all requests, and passes each deferred read to the consumer. Writes in flight still take effect, and their heap stays charged. */
+    /**
+     * Drops all requests, and passes each deferred read to the consumer. Writes in flight still take effect, and their memory remains
+     * counted until they complete.
+     */
     public void clear(Consumer<DeferredRead> deferredReads) {
         long bytesAtReplica = 0;
         for (Request request : inFlight) {
@@ -305,7 +315,7 @@ public final class RequestQueue {
         held.clear();
         waiting.clear();
         inFlight.clear();
-        uncarried.clear();
+        unsubmittedReads.clear();
         waitingWrites = 0;
         deferredBytes = 0;
         credit.releaseRequests();
@@ -337,7 +347,10 @@ public final class RequestQueue {
                 : 0;
     }
 
-    /** Called when the client has requested write tracking and the server has offered it. */
+    /**
+     * Called when the client has requested write tracking and the server has accepted. The client can then ask for the result of a write
+     * whose response was lost.
+     */
     public void startTrackingWrites() {
         tracksWrites = true;
     }

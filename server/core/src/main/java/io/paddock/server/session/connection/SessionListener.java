@@ -1,7 +1,7 @@
 package io.paddock.server.session.connection;
 
 /**
- * Receives events about the connections of sessions, never about single requests. Called by the shard's event loop;
+ * Receives events about the connections of sessions, never about single requests. Called by the connection's event loop, so the methods
  * must not block.
  */
 public interface SessionListener {

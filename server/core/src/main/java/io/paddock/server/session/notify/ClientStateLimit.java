@@ -20,19 +20,20 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps the connections of one shard and their <em>state</em> (watches, identities and withheld events) within the server's
+ * Keeps the connections of one event loop and their <em>state</em> (watches, identities and undelivered events) within the server's
  * {@link ClientMemory}. The clients that use the most memory are restricted first. A connection is <em>large</em> if it has at least half
  * the state of the server's largest connection.
  *
  * <ol>
  *   <li>Above 85 % of the limit, large connections may not add state. The remaining memory is a reserve for the other clients.
  *   <li>Above 90 %, large connections are closed, which refills the reserve.
- *   <li>Above 95 %, only connections with a few watches may add state. Their watches are never refused.
+ *   <li>Above 95 %, only connections with a few watches may add state. The watches of such connections are never refused.
  * </ol>
  *
  * <p>If the connections themselves use most of the memory, closing the large ones would punish the wrong clients. Then new connections are
  * refused instead: above 85 % from addresses that have many connections, and above 95 % from all but a few loopback clients. The newest
- * connections are closed only when the limit has dropped so far that the usage exceeds it by more than the overdraft.
+ * connections are closed only when the limit has dropped so far that the usage exceeds it by more than a tolerated margin; see
+ * {@link ClientMemory#exceedsOverdraft}.
  *
  * <p>Owned by the event loop.
  */
@@ -45,7 +46,7 @@ public final class ClientStateLimit {
     private static final int CLOSE_LARGE_PERCENT = 90;
     private static final int REFUSE_ALL_PERCENT = 95;
 
-    /** About 10 watches, which the heap estimate of a connection already includes. */
+    /** State up to this size is always allowed. It is about 10 watches, which the heap estimate of a connection already includes. */
     private static final int SMALL_STATE_BYTES = 1 << 10;
 
     private static final int FEW_CONNECTIONS = 8;
@@ -53,13 +54,13 @@ public final class ClientStateLimit {
     /** Each loop admits this many loopback connections above the limit, so that an operator can delete znodes. */
     private static final int OPERATOR_CONNECTIONS = 4;
 
-    /** A client that has sent no further watches for this long has restored them all. */
+    /** A client that has sent no further watches for this long is assumed to have restored all its watches after a reconnect. */
     private static final long RESTORE_PAUSE_MS = 1_000;
 
-    /** An identity's record, its strings, and its entries in the connection's list. */
+    /** The heap usage of one identity: its record, its strings, and its entries in the connection's list. */
     private static final int IDENTITY_BYTES = 200;
 
-    /** While the usage is far below the limit, the shard may add this many bytes before it checks the total of all loops again. */
+    /** While the usage is far below the limit, this loop may add this many bytes before it checks the total of all loops again. */
     private static final int UNCHECKED_BYTES = 16 << 10;
 
     /** Limits how often connections are compared, because a comparison visits every connection. */
@@ -82,7 +83,7 @@ public final class ClientStateLimit {
     private final ClientMemory.Part part;
     private final long watchesPerSession;
     private final WatchTable<Connection> watches;
-    private final DeferredWatchRemoval departures;
+    private final DeferredWatchRemoval deferredRemoval;
     private final ShardClock clock;
     private final LimitListener listener;
     private final Consumer<Connection> close;
@@ -100,7 +101,7 @@ public final class ClientStateLimit {
     public ClientStateLimit(
             ClientStateOptions options,
             WatchTable<Connection> watches,
-            DeferredWatchRemoval departures,
+            DeferredWatchRemoval deferredRemoval,
             ShardClock clock,
             LimitListener listener,
             Consumer<Connection> close) {
@@ -108,7 +109,7 @@ public final class ClientStateLimit {
         this.part = memory.newPart();
         this.watchesPerSession = options.watchesPerSession();
         this.watches = watches;
-        this.departures = departures;
+        this.deferredRemoval = deferredRemoval;
         this.clock = clock;
         this.listener = listener;
         this.close = close;
@@ -171,7 +172,7 @@ public final class ClientStateLimit {
         }
     }
 
-    /** Called when the term has ended and all connections are closed. */
+    /** Called when the server has stopped serving clients and all connections are closed. */
     public void close() {
         part.close();
     }
@@ -197,8 +198,9 @@ public final class ClientStateLimit {
     }
 
     /**
-     * Returns false if the connection must be closed, which is necessary because clients ignore errors from setWatches. A large connection
-     * may restore more watches than it could set, so that a client at the limit can still move to another server.
+     * Returns false if there is no memory for the watches that a client restores after a reconnect. The connection must then be closed,
+     * because clients ignore errors from setWatches. The threshold for restoring watches is higher than for setting new ones, so that a
+     * large client at the limit can still move to another server.
      */
     boolean allowsRestore(Connection connection, SetWatches set) {
         Account account = accounts.get(connection);
@@ -254,7 +256,7 @@ public final class ClientStateLimit {
 
     // Closing connections.
 
-    /** Reports the shard's usage, and closes connections if the server's usage is too high. Returns true if the caller must flush. */
+    /** Reports this loop's usage, and closes connections if the server's usage is too high. Returns true if the caller must flush. */
     public boolean enforce() {
         report();
         return memory.exceeds(RELAXED_PERCENT, 0) && clock.nowMs() >= nextComparisonMs && compareAndClose();
@@ -277,7 +279,7 @@ public final class ClientStateLimit {
         }
         int before = accounts.size();
         if (memory.exceeds(REFUSE_LARGE_PERCENT, 0)) {
-            departures.removeAll();
+            deferredRemoval.removeAll();
         }
         watches.trim();
         report();
@@ -346,7 +348,7 @@ public final class ClientStateLimit {
         onEvicted(connection, 0);
         connection.closingFor(DisconnectCause.MEMORY_LIMIT);
         close.accept(connection);
-        departures.removeAll();
+        deferredRemoval.removeAll();
         watches.trim();
         report();
     }

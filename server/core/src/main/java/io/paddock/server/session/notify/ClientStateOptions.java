@@ -5,6 +5,6 @@ import io.paddock.server.flow.ClientMemory;
 /**
  * The limits on connections and watches.
  *
- * @param watchesPerSession the paths that one session may watch; {@link ClientMemory#NO_LIMIT} for any number
+ * @param watchesPerSession the maximum number of paths that one session may watch, or {@link ClientMemory#NO_LIMIT}
  */
 public record ClientStateOptions(ClientMemory memory, long watchesPerSession) {}

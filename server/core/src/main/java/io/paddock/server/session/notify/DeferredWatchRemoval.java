@@ -5,11 +5,11 @@ import io.paddock.server.watch.WatchTable;
 import java.util.ArrayDeque;
 
 /**
- * Removes the watches of closed connections in portions. If many clients with many watches disconnect at once, removing
- * all their watches would delay the remaining clients. So each event-loop iteration removes one portion. Until its
- * removal, a watch is still counted, but sends no event.
+ * Removes the watches of closed connections in portions. If many clients with many watches disconnect at once, removing all their watches
+ * would delay the remaining clients. So each event-loop iteration removes one portion. Until its removal, a watch is still counted, but
+ * sends no event.
  *
- * <p>Owned by the event loop of its shard.
+ * <p>Owned by the event loop.
  */
 public final class DeferredWatchRemoval {
 

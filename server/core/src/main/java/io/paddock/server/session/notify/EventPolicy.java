@@ -22,14 +22,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Applies the access policy to watch events. A client cannot notice a withheld event, and would wait forever after a mistake in the policy.
- * So the server keeps such events, and sends them once the client has the grant. If the server has dropped some events, it closes the
- * connection when a reload lets the client read more, because caches read their znodes again after a reconnect.
+ * Applies the access policy to watch events. An event is withheld if the client has no grant (permission from the policy) for its path.
+ *
+ * <p>A client cannot notice a withheld event, so a mistake in the policy could make it wait forever. The server therefore keeps such
+ * events, and sends them once the client has the grant.
+ *
+ * <p>The server cannot keep every event. If it has dropped some, and a policy reload lets the client read more, it closes the connection.
+ * Client-side caches then read their znodes again after the reconnect.
  *
  * <p>Owned by the event loop.
  */
 public final class EventPolicy {
-    /** Limits the events below recursive watches. The number of watches limits the other events. */
+    /**
+     * The limit on the withheld events that recursive watches trigger for descendants. Other events need no limit, because the number of
+     * watches bounds them.
+     */
     private static final int RECURSIVE_BYTES_MAX = 1 << 20;
 
     private static final int EVENT_BYTES = 128;
@@ -47,8 +54,8 @@ public final class EventPolicy {
         final Set<Event> events = new LinkedHashSet<>();
 
         /**
-         * The persistent watches that were restored without a grant. Their earlier events are lost, and the client's caches could not
-         * reload the znodes.
+         * The persistent watches that were restored without a grant. Their earlier events are lost, and the client was not allowed to read
+         * the znodes again after its reconnect.
          */
         final Set<Path> unreadable = new LinkedHashSet<>();
 
@@ -170,8 +177,8 @@ public final class EventPolicy {
     }
 
     /**
-     * Notifies Paddock's client that events were lost. Otherwise it would assume that the next server's replay is complete (client
-     * protocol, section 5.7). Other clients do not expect this frame.
+     * Notifies Paddock's client that events were lost. Otherwise the client would assume that the next server replays every event that it
+     * has missed (client protocol, section 5.7). Other clients do not expect this frame.
      */
     private void announceLoss(Connection watcher) {
         if (watcher.requests().tracksWrites()) {

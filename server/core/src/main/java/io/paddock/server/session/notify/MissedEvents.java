@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Replays the events that a client's persistent watches missed while the client was disconnected. It records the paths
- * of those events, because the client also passes each event to a one-time watch on the same path.
+ * Replays the events that a client's persistent watches missed while the client was disconnected. It also records the paths of those
+ * events. The client passes each event to a one-time watch on the same path too, so the server must not restore or trigger that watch
+ * again.
  *
  * <p>Used for one request, under the tree lock.
  */

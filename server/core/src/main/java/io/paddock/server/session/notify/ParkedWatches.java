@@ -8,8 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The one-time watches that a client has restored without a grant, usually because it authenticates afterwards. The server does not look at
- * their znodes until the client has the grant. So they reveal nothing, and no change triggers them. Owned by the event loop.
+ * The <em>parked</em> watches of one connection. A one-time watch is parked if the client restores it after a reconnect, but has no grant
+ * (permission from the access policy) for its path. This usually happens because the client authenticates afterwards.
+ *
+ * <p>The server does not look at the znode of a parked watch until the client has the grant. So the watch reveals nothing, and no change
+ * triggers it.
+ *
+ * <p>Owned by the event loop.
  */
 final class ParkedWatches {
     /** The heap estimate for one entry. It also covers the watch that later replaces the entry. */
@@ -23,7 +28,7 @@ final class ParkedWatches {
         this.grants = grants;
     }
 
-    /** Returns the one-time watches that the grants allow, or those that they do not allow. */
+    /** Returns the one-time watches that the grants allow if {@code allowed} is true, and otherwise the remaining one-time watches. */
     static SetWatches select(SetWatches set, Grants grants, boolean allowed) {
         return new SetWatches(
                 set.op(),

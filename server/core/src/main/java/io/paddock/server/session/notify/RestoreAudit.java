@@ -11,8 +11,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reports the restored watches of audited clients that enforcement would leave {@linkplain ParkedWatches parked}. A client may authenticate after it
- * has restored its watches, so the decision waits for its first other request. Owned by the event loop.
+ * Reports the watches that an audited client restores after a reconnect without permission from the access policy. A client is
+ * <em>audited</em> if the access policy does not restrict it, but only records what enforcement would refuse. Under enforcement, these
+ * watches would stay {@linkplain ParkedWatches parked}, that is, inactive.
+ *
+ * <p>A client may authenticate after it has restored its watches. So the decision waits for the first request that is neither a setWatches
+ * nor an authentication step.
+ *
+ * <p>Owned by the event loop.
  */
 public final class RestoreAudit {
     /**

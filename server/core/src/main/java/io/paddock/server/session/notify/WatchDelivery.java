@@ -31,7 +31,7 @@ public final class WatchDelivery {
     public static final int FLUSH_BYTES = 4 << 20;
 
     private final WatchTable<Connection> watches;
-    private final DeferredWatchRemoval departures;
+    private final DeferredWatchRemoval deferredRemoval;
     private final AclRules acls;
     private final EventPolicy policy;
     private final Outbox outbox;
@@ -41,7 +41,10 @@ public final class WatchDelivery {
     /** The event being sent, encoded once for all watchers; empty until the first watcher is found. */
     private final WireOutput frame = new WireOutput();
 
-    /** The bytes of events since the last flush. Includes events that a watcher may not read, because they take time too. */
+    /**
+     * The bytes of events since the last flush. Includes events that a watcher is not allowed to read, because processing them takes time
+     * too.
+     */
     private long bytes;
 
     /** Null unless the busiest watchers are about to be disconnected. */
@@ -49,14 +52,14 @@ public final class WatchDelivery {
 
     public WatchDelivery(
             WatchTable<Connection> watches,
-            DeferredWatchRemoval departures,
+            DeferredWatchRemoval deferredRemoval,
             AclRules acls,
             EventPolicy policy,
             Outbox outbox,
             ShardMeter meter,
             LimitListener listener) {
         this.watches = watches;
-        this.departures = departures;
+        this.deferredRemoval = deferredRemoval;
         this.acls = acls;
         this.policy = policy;
         this.outbox = outbox;
@@ -68,7 +71,7 @@ public final class WatchDelivery {
         return watches.watchCount() > 0;
     }
 
-    /** Returns true if a flush must come before the next change. */
+    /** Returns true if the loop must flush its output before it processes the next change. */
     public boolean needsFlush() {
         return bytes >= FLUSH_BYTES && bytes >= (long) Outbox.OWN_BYTES_MAX * outbox.receivers();
     }
@@ -115,11 +118,11 @@ public final class WatchDelivery {
 
     /**
      * Called when changes arrive faster than their events can be sent. One server cannot slow down the writers of a whole ensemble. So if
-     * the next flush is full too, the connections that receive the most events in it are closed afterwards.
+     * the events fill the next flush too, the connections that receive the most events are closed after that flush.
      */
     public void disconnectBusiest() {
         // Otherwise events for closed connections would fill the flush, and the wrong clients would be closed.
-        departures.removeAll();
+        deferredRemoval.removeAll();
         if (bytesByWatcher == null) {
             bytesByWatcher = new LinkedHashMap<>();
         }
@@ -128,7 +131,7 @@ public final class WatchDelivery {
     public void beforeFlush() {
         if (bytesByWatcher != null && !bytesByWatcher.isEmpty() && needsFlush()) {
             long most = Collections.max(bytesByWatcher.values());
-            bytesByWatcher.values().removeIf(ofOne -> 2 * ofOne < most);
+            bytesByWatcher.values().removeIf(watcherBytes -> 2 * watcherBytes < most);
             bytesByWatcher.keySet().forEach(watcher -> watcher.closingFor(DisconnectCause.SLOW_CLIENT));
             bytesByWatcher.keySet().forEach(outbox::closeAfterFlush);
             listener.watchersCutOff(bytesByWatcher.keySet());
@@ -139,6 +142,6 @@ public final class WatchDelivery {
 
     /** Returns the component that removes the watches of closed connections in portions. */
     public DeferredWatchRemoval departures() {
-        return departures;
+        return deferredRemoval;
     }
 }

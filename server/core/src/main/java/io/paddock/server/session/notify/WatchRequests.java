@@ -29,7 +29,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Serves the requests that set, check and remove watches (client protocol, section 5.7). Owned by the event loop. */
+/**
+ * Serves the requests that set, check and remove watches (client protocol, section 5.7).
+ *
+ * <p>After a reconnect, a client <em>restores</em> its watches with setWatches. The server then sends the events that the client has
+ * missed. An event that the znode's ACL forbids is kept in {@link WithheldEvents}. A one-time watch for which the access policy gives no
+ * grant (permission) is <em>parked</em>: it stays inactive in {@link ParkedWatches}. Both are checked again when the client authenticates.
+ *
+ * <p>Owned by the event loop.
+ */
 public final class WatchRequests {
 
     /** The zxid of an event that does not correspond to a single change. */
@@ -47,7 +55,10 @@ public final class WatchRequests {
     private final Map<Connection, WithheldEvents> withheld = new HashMap<>();
     private final Map<Connection, ParkedWatches> parked = new HashMap<>();
 
-    /** The setWatches requests that are known to have missed many events. The check is expensive, and repeats while a request waits. */
+    /**
+     * The setWatches requests whose clients are known to have missed many events. This caches {@link #hasMissedMany}, which is expensive
+     * and is called repeatedly while a request waits.
+     */
     private final Map<Connection, SetWatches> missedMany = new HashMap<>();
 
     public WatchRequests(
@@ -103,7 +114,10 @@ public final class WatchRequests {
                 connection, read.path(), exists || read instanceof GetData ? WatchKind.DATA : WatchKind.CHILD, err);
     }
 
-    /** Clients register a watch only if its request succeeds, so both sides agree after a refusal. */
+    /**
+     * Adds the watch, or returns an error if a limit forbids it. A client registers a watch only if its request succeeds, so after the
+     * error neither side has the watch.
+     */
     private ErrorCode tryAdd(Connection connection, Path path, WatchKind kind, ErrorCode result) {
         if (!limit.allowsWatch(connection, path)) {
             return refusal;
@@ -242,8 +256,8 @@ public final class WatchRequests {
     }
 
     /**
-     * Returns true if a watch may lack its grant. The client can observe the result, so the result must not depend on whether an event has
-     * occurred.
+     * Returns true if the connection may have a watch for which it has no grant. The result affects the zxid in responses, so it must not
+     * depend on whether an event has occurred. Otherwise it would reveal changes of forbidden znodes.
      */
     public boolean mayLackGrant(Connection connection) {
         return clients.guard() != null
@@ -285,8 +299,8 @@ public final class WatchRequests {
     }
 
     /**
-     * Returns true if all changes that the client missed are still available. A zxid ahead of the tree was seen before a restore from a
-     * backup.
+     * Returns true if all changes that the client missed are still available. Returns false if the client's zxid is ahead of the tree,
+     * which happens after the ensemble was restored from a backup.
      */
     private boolean canReplay(SetWatches set) {
         return set.changesSince() >= 0

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Events that a client missed while it was disconnected, and had no permission to read when it restored its watches.
- * Some clients authenticate only after restoring their watches, and would wait forever on watches that have already
- * fired. The server sends these events once the client has authenticated.
+ * Holds the events that a client missed while it was disconnected, if the client had no permission to read them when it restored its
+ * watches. Some clients authenticate only after restoring their watches, and would wait forever on watches that have already fired. The
+ * server sends these events once the client has authenticated.
  *
  * <p>Belongs to one connection. Owned by that connection's event loop.
  */
@@ -52,15 +52,15 @@ final class WithheldEvents {
 
     /** Writes the events that these identities may read. Returns false if no events remain or the remaining events must be dropped. */
     boolean writeReadable(List<AuthId> identities, AclRules acls, Grants grants, long zxid, WireOutput out) {
-        List<Event> left = new ArrayList<>();
+        List<Event> remaining = new ArrayList<>();
         for (Event event : events) {
             if (acls.allows(event.acl(), Acl.READ, identities) && grants.allowsEvent(event.type(), event.path())) {
                 Replies.event(out, event.type(), event.path(), zxid);
             } else {
-                left.add(event);
+                remaining.add(event);
             }
         }
-        events = left;
-        return !left.isEmpty() && ++authentications < AUTHENTICATIONS_MAX;
+        events = remaining;
+        return !remaining.isEmpty() && ++authentications < AUTHENTICATIONS_MAX;
     }
 }

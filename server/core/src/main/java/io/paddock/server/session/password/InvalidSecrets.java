@@ -1,6 +1,6 @@
 package io.paddock.server.session.password;
 
-/** The file of session secrets cannot be used. The message quotes nothing from the file. */
+/** Thrown when the file of session secrets cannot be used. The message quotes nothing from the file. */
 public final class InvalidSecrets extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -11,9 +11,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * One way to turn a session ID into a password. All releases must give the same results, because their servers check each other's passwords.
+ * Derives a password from a session ID, either with a secret or with ZooKeeper's fixed formula ({@link #COMPUTED}). All releases must give
+ * the same results, because their servers check each other's passwords.
  *
- * @param name may be shown to anyone
+ * @param name identifies the source without revealing its secret, so it is safe to display
  */
 record PasswordSource(String name, LongFunction<byte[]> passwords) {
     static final PasswordSource COMPUTED = new PasswordSource(SessionPasswords.COMPUTED, SessionPassword::of);
@@ -23,7 +24,7 @@ record PasswordSource(String name, LongFunction<byte[]> passwords) {
 
     static PasswordSource ofSecret(String secret) {
         SecretKeySpec key = new SecretKeySpec(secret.getBytes(StandardCharsets.US_ASCII), ALGORITHM);
-        // This message is longer than an ID, so the fingerprint is not a part of any password.
+        // The HMAC's input is longer than a session ID, so the fingerprint cannot be a part of any password.
         byte[] fingerprint = mac(key, "fingerprint".getBytes(StandardCharsets.US_ASCII));
         return new PasswordSource(
                 HexFormat.of().formatHex(fingerprint, 0, FINGERPRINT_BYTES),

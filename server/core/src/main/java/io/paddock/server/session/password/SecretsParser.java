@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Parses the text of {@code sessionSecretFile}. A line has a secret or the word {@code computed}, optionally after the word {@code accept}. */
+/**
+ * Parses the text of {@code sessionSecretFile}. A line contains either a secret, or the keyword {@code computed} for ZooKeeper's scheme
+ * without a secret. If the line starts with the keyword {@code accept}, the server accepts such passwords but does not issue them.
+ */
 public final class SecretsParser {
     /** A secret must be long, because any client can test guesses offline against its own password. 32 hexadecimal digits are 128 bits. */
     private static final int SECRET_CHARS_MIN = 32;
@@ -31,16 +34,18 @@ public final class SecretsParser {
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
             }
-            String[] words = line.split("\\s+", -1);
-            boolean onlyAccepted = words[0].equals("accept");
-            if (words.length != (onlyAccepted ? 2 : 1)) {
+            String[] tokens = line.split("\\s+", -1);
+            boolean onlyAccepted = tokens[0].equals("accept");
+            if (tokens.length != (onlyAccepted ? 2 : 1)) {
                 throw new InvalidSecrets("line " + number
                         + " must be SECRET or accept SECRET, with no space in the secret and nothing after it");
             }
-            PasswordSource source = source(words[words.length - 1], number);
+            PasswordSource source = source(tokens[tokens.length - 1], number);
             accepted.add(source);
-            String place = "line " + number + " ";
-            SuspectSecrets.mistakeIn(words[words.length - 1]).map(place::concat).ifPresent(warnings);
+            String linePrefix = "line " + number + " ";
+            SuspectSecrets.mistakeIn(tokens[tokens.length - 1])
+                    .map(linePrefix::concat)
+                    .ifPresent(warnings);
             if (!onlyAccepted) {
                 if (issued != null) {
                     throw new InvalidSecrets("line " + number
@@ -58,13 +63,13 @@ public final class SecretsParser {
         return new SessionPasswords(issued, accepted);
     }
 
-    private static PasswordSource source(String word, int line) {
-        if (word.equals(SessionPasswords.COMPUTED)) {
+    private static PasswordSource source(String token, int line) {
+        if (token.equals(SessionPasswords.COMPUTED)) {
             return PasswordSource.COMPUTED;
-        } else if (word.length() < SECRET_CHARS_MIN || !word.chars().allMatch(c -> c > ' ' && c <= '~')) {
+        } else if (token.length() < SECRET_CHARS_MIN || !token.chars().allMatch(c -> c > ' ' && c <= '~')) {
             throw new InvalidSecrets("the secret in line " + line + " must consist of at least " + SECRET_CHARS_MIN
                     + " printable ASCII characters" + ADVICE);
         }
-        return PasswordSource.ofSecret(word);
+        return PasswordSource.ofSecret(token);
     }
 }

@@ -6,7 +6,9 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The passwords that a server issues and accepts (decision 0047). A session that began without a secret always has the computed password.
+ * Issues and checks session passwords (decision 0047). A session is <em>protected</em> if it was created by a server with a session secret,
+ * from which its password is derived. Any other session always has the <em>computed</em> password, which ZooKeeper derives from the session
+ * ID alone.
  *
  * <p>A server keeps one instance until it stops. So if the server issues passwords from a secret, every protected session that is connected
  * to it has received such a password. Secret rotation relies on this.
@@ -55,7 +57,10 @@ public final class SessionPasswords {
         return issued == null ? presented : issued.passwords().apply(sessionId);
     }
 
-    /** Returns a fingerprint, {@link #COMPUTED}, or null if protected sessions keep the passwords that they have. */
+    /**
+     * Returns the name of the source of issued passwords: the fingerprint of a secret, or {@link #COMPUTED}. Returns null if protected
+     * sessions keep their existing passwords.
+     */
     public String issuedName() {
         return issued == null ? null : issued.name();
     }

@@ -10,7 +10,10 @@ final class SuspectSecrets {
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{[^{}]+}|\\$\\([^()]+\\)|\\{\\{[^{}]+}}|^[\"']?(?:\\$\\w+|%\\w+%|<[^<>]+>)[\"']?$");
 
-    /** Matches {@code accept} without the following space, or any word before a separator. In Base64, an equals sign occurs only at the end. */
+    /**
+     * Matches {@code accept} without the following space, or a key followed by a colon or an equals sign. In Base64, an equals sign occurs
+     * only at the end.
+     */
     private static final Pattern LABEL = Pattern.compile("(?i)\\W?(?:ac+e?pt.*|accep.*|[a-z][a-z._-]{0,31}[:=][^=].*)");
 
     private SuspectSecrets() {}

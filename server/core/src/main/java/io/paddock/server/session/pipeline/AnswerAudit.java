@@ -24,25 +24,39 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reports responses that enforcement would change although {@link PolicyCheck} does not refuse the request. These are responses with masked
- * hashes or hidden paths, and {@linkplain Grants#tolerates tolerated} writes whose result differs from the substitute result under
- * enforcement (A7). Owned by the event loop.
+ * Finds the responses to audited clients that would change if the access policy were enforced. A client is <em>audited</em> if the access
+ * policy does not restrict it, but only records what enforcement would refuse. The audit must find every such response (simulation
+ * invariant A7).
+ *
+ * <p>{@link PolicyCheck} finds the requests that would be refused. This class covers the remaining cases:
+ *
+ * <ul>
+ *   <li>A response contains password hashes or paths that enforcement would hide.
+ *   <li>A {@linkplain Grants#tolerates tolerated} write has a different result than it would have under enforcement. A tolerated write is
+ *       an attempt to create or delete a znode above the client's own subtree. Enforcement does not execute it, but returns a harmless
+ *       result such as NodeExists.
+ * </ul>
+ *
+ * <p>Owned by the event loop.
  */
 public final class AnswerAudit {
-    /** An operation of a multi that enforcement would replace with a check of its znode. */
+    /**
+     * An operation of a multi that enforcement would replace with a check operation on the same znode. {@link #finishChecks} evaluates that
+     * check later.
+     */
     private record Check(Subject client, List<AuthId> identities, ClientRequest op) {}
 
     private final PolicyGuard guard;
     private final Tree tree;
-    private final ReadGate gate;
+    private final ReadGate treeLock;
     private final AclRules acls;
     private final List<Check> checks = new ArrayList<>();
 
     /** Without a policy, the guard is null and no request has a subject. */
-    public AnswerAudit(PolicyGuard guard, Tree tree, ReadGate gate, AclRules acls) {
+    public AnswerAudit(PolicyGuard guard, Tree tree, ReadGate treeLock, AclRules acls) {
         this.guard = guard;
         this.tree = tree;
-        this.gate = gate;
+        this.treeLock = treeLock;
         this.acls = acls;
     }
 
@@ -50,41 +64,47 @@ public final class AnswerAudit {
         return request.subject() != null && request.subject().isAudited();
     }
 
-    /** Audits a successful read by its response body, because the tree may have changed since the replica looked up the read. */
+    /**
+     * Audits a successful read. This inspects the response body instead of the tree, because the tree may have changed since the read was
+     * served.
+     */
     void onRead(Request read, byte[] body, int from, int to) {
         if (!isAudited(read)) {
             return;
         }
         Grants grants = read.subject().granted();
         if (read.body() instanceof GetAcl get && grants.allows(get)) {
-            List<Acl> shown = Acl.readList(new WireInput(body, from, to));
-            if (!grants.masked(shown, get.path()).equals(shown)) {
+            List<Acl> returnedAcl = Acl.readList(new WireInput(body, from, to));
+            if (!grants.masked(returnedAcl, get.path()).equals(returnedAcl)) {
                 guard.onAnswerWouldChange(read.subject(), Action.ADMIN, get.path());
             }
         } else if (read.body() instanceof GetEphemerals) {
             WireInput in = new WireInput(body, from, to);
             for (int left = in.int32(); left > 0; left--) {
-                onCreatedShown(read, in.path());
+                auditCreatedPath(read, in.path());
             }
         }
     }
 
-    /** Called when the response to this request repeats the outcome of an earlier write. */
-    void onOutcomeShown(Request read, Outcome outcome) {
+    /** Audits a getWriteResult request, whose response contains the outcome of an earlier write. */
+    void auditReportedOutcome(Request read, Outcome outcome) {
         if (isAudited(read) && outcome.parts() != null) {
-            outcome.parts().forEach(part -> onOutcomeShown(read, part));
+            outcome.parts().forEach(part -> auditReportedOutcome(read, part));
         } else if (isAudited(read) && outcome.path() != null) {
-            onCreatedShown(read, outcome.path());
+            auditCreatedPath(read, outcome.path());
         }
     }
 
-    private void onCreatedShown(Request read, Path path) {
+    private void auditCreatedPath(Request read, Path path) {
         if (!read.subject().granted().showsCreated(path)) {
             guard.onAnswerWouldChange(read.subject(), Action.EXISTS, path);
         }
     }
 
-    /** Called when this server has decided the request without the leader, as the eager ACL check does when it refuses a write. */
+    /**
+     * Called when this server has determined the result of a request without the leader, as {@link EagerAclCheck} does when it refuses a
+     * write.
+     */
     void onDecided(Request request) {
         if (isAudited(request) && request.decision().err() == ErrorCode.NO_AUTH && request.body() != null) {
             List<ClientRequest> ops = request.body() instanceof Multi multi ? multi.ops() : List.of(request.body());
@@ -101,7 +121,7 @@ public final class AnswerAudit {
         }
         if (write.body() instanceof Multi multi && outcome.parts() != null) {
             onMulti(write, multi.ops(), outcome.parts());
-        } else if (client.isAudited() && !isLikeSubstitute(write.body(), outcome)) {
+        } else if (client.isAudited() && !matchesEnforcedResult(write.body(), outcome)) {
             guard.onGrantNeeded(client, write.body());
         }
     }
@@ -115,16 +135,17 @@ public final class AnswerAudit {
                 continue;
             }
             if (!op.usesKeeperExtension()) {
-                // Enforcement fails the multi here, and does not see what its earlier operations would have done.
+                // Enforcement would fail the multi at this operation. It would use the tree as it was before the multi,
+                // and so ignore the effects of the earlier operations.
                 boolean mayHaveBeenEmpty =
                         op instanceof Delete && i > 0 && client.granted().allows(Action.LIST, op.path());
-                if (mayHaveBeenEmpty || !isLikeSubstitute(op, part)) {
+                if (mayHaveBeenEmpty || !matchesEnforcedResult(op, part)) {
                     guard.onGrantNeeded(client, op);
                 }
                 return;
             }
             boolean rolledBack = part.type() == OpCode.ERROR && part.err() == 0;
-            if (isLikeSubstitute(op, part) || (rolledBack && (op instanceof Create || !client.isAudited()))) {
+            if (matchesEnforcedResult(op, part) || (rolledBack && (op instanceof Create || !client.isAudited()))) {
                 if (client.isAudited()) {
                     checks.add(new Check(client, write.identities(), op));
                 }
@@ -134,8 +155,8 @@ public final class AnswerAudit {
         }
     }
 
-    /** Whether {@link PolicyCheck#refuse} would have given a tolerated write this outcome too. */
-    private static boolean isLikeSubstitute(ClientRequest op, Outcome outcome) {
+    /** Returns true if a tolerated write would have had the same outcome under enforcement; see {@link PolicyCheck#refuse}. */
+    private static boolean matchesEnforcedResult(ClientRequest op, Outcome outcome) {
         if (op.usesKeeperExtension()) {
             return outcome.type() == OpCode.CHECK;
         }
@@ -144,16 +165,16 @@ public final class AnswerAudit {
                 : outcome.err() == ErrorCode.NO_NODE.code() || outcome.err() == ErrorCode.NOT_EMPTY.code();
     }
 
-    /** Reports the checks that would have failed. Call without the tree lock. */
+    /** Evaluates the recorded {@link Check}s, and reports those that would have failed. Call without the tree lock. */
     public void finishChecks() {
         if (checks.isEmpty()) {
             return;
         }
-        gate.enter();
+        treeLock.enter();
         try {
-            checks.removeIf(check -> !gate.isOpen() || passes(check));
+            checks.removeIf(check -> !treeLock.isOpen() || passes(check));
         } finally {
-            gate.leave();
+            treeLock.leave();
         }
         checks.forEach(check -> guard.onGrantNeeded(check.client, check.op));
         checks.clear();

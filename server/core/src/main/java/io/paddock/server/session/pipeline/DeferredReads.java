@@ -23,8 +23,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Decides whether a write may overtake an earlier read of its connection (decision 0028). Without this, a client that alternates reads and writes would
- * get one write per fsync. The response of a deferred read cannot wait for a slow client, so its memory is reserved in advance.
+ * Decides whether a write may overtake an earlier read of its connection (decision 0028). The overtaken read is called a
+ * {@link DeferredRead}. Without deferred reads, a client that alternates reads and writes would get one write per fsync. The response of a
+ * deferred read cannot wait for a slow client, so its memory is reserved in advance.
  *
  * <p>Owned by the event loop.
  */
@@ -39,8 +40,8 @@ public final class DeferredReads {
      */
     private static final int LOOP_BYTES_MAX = 4 << 20;
 
-    /** The loop's limit is at most the limit on response growth divided by this number, so that it is lower with a small heap. */
-    private static final int PARTS_OF_GROWTH = 4;
+    /** The loop's limit is at most {@link ResponseLimits#multiReadBytesMax} divided by this number, so that it is lower with a small heap. */
+    private static final int LOOP_LIMIT_DIVISOR = 4;
 
     /** A read that visits more znodes than this is not deferred, because each attempt would visit them again. */
     private static final int STEPS_MAX = 1_000;
@@ -73,7 +74,7 @@ public final class DeferredReads {
         this.spareBytes = limits.spareDeferredBytes();
         this.listener = listener;
         this.multiReadBytesMax = limits.multiReadBytesMax();
-        this.loopBytesMax = Math.min(LOOP_BYTES_MAX, limits.multiReadBytesMax() / PARTS_OF_GROWTH);
+        this.loopBytesMax = Math.min(LOOP_BYTES_MAX, limits.multiReadBytesMax() / LOOP_LIMIT_DIVISOR);
     }
 
     /** Returns true if this request, which is the first waiting one, delays a write and can be deferred. Does not need the tree lock. */
@@ -86,7 +87,7 @@ public final class DeferredReads {
                 && flow.allowsLargeResponse();
     }
 
-    /** Defers a candidate if there is memory for its response. Requires the tree lock. */
+    /** Defers a read that passed {@link #isCandidate}, if there is memory for its response. Requires the tree lock. */
     boolean tryDefer(Request read) {
         Connection connection = read.connection();
         int steps = needsNoTree(read) ? 1 : nodes.steps(read.body(), connection.sessionId());
@@ -143,7 +144,7 @@ public final class DeferredReads {
 
     private boolean needsNoTree(Request read) {
         if (read.type() == OpCode.AUTH && grants.guard() != null) {
-            return false; // It may resume parked watches.
+            return false; // Authentication may activate watches that the access policy had forbidden.
         } else if (read.decision() != null) {
             return !read.isLast() && read.type() != OpCode.SASL; // Such a response has no body.
         }
@@ -173,7 +174,7 @@ public final class DeferredReads {
         return expectedBytes(read.body(), queue);
     }
 
-    /** A read may return the data that its own connection is writing. */
+    /** Estimates the size of the response. This includes the data of the connection's own writes in flight, which the read may return. */
     private long expectedBytes(ClientRequest read, RequestQueue queue) {
         if (read instanceof MultiRead multi) {
             return NodeReads.PART_BYTES
@@ -181,9 +182,9 @@ public final class DeferredReads {
                             .mapToLong(op -> expectedBytes(op, queue))
                             .sum();
         }
-        long now = nodes.expectedBytes(read);
+        long currentBytes = nodes.expectedBytes(read);
         return read instanceof GetData
-                ? Math.max(now, NodeReads.PART_BYTES + queue.dataBytesInFlight(read.path()))
-                : now;
+                ? Math.max(currentBytes, NodeReads.PART_BYTES + queue.dataBytesInFlight(read.path()))
+                : currentBytes;
     }
 }

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Rate-limits connect requests while the disks have space only for deletes. Each new session and each reconnect is logged, so a client that
- * reconnects in a loop would use up that space. New sessions are counted per address and reconnects per session, so such a client locks out
- * neither an operator on another host nor an existing session.
+ * Rate-limits connect requests while the disks are so full that the ensemble accepts no writes except deletes. Each new session and each
+ * reconnect is written to the transaction log, so a client that reconnects in a loop would use up the remaining space. New sessions are
+ * counted per address and reconnects per session, so such a client locks out neither an operator on another host nor an existing session.
  *
  * <p>Owned by the event loop.
  */
@@ -19,10 +19,10 @@ public final class FullDiskConnects {
 
     private record Client(AuthId address, long sessionId) {}
 
-    /** The time at which each client's full burst is available again. The least recently seen client is first. */
+    /** A token bucket for each client, stored as the time at which the bucket is full again. The least recently seen client is first. */
     private final LinkedHashMap<Client, Long> refilledAtMs = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** {@code sessionId} is 0 for a new session. */
+    /** Returns false if the client has exceeded its rate. {@code sessionId} is 0 for a new session. */
     public boolean tryAdmit(List<AuthId> identities, long sessionId, long nowMs) {
         Client client = new Client(addressOf(identities), sessionId);
         long nextMs = Math.max(nowMs, refilledAtMs.getOrDefault(client, nowMs)) + INTERVAL_MS;

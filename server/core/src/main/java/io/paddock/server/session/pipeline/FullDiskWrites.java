@@ -15,11 +15,12 @@ import io.paddock.server.txn.Outcome;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides which writes a server refuses without a transaction while the disks allow only deletes.
+ * Decides which writes a server refuses locally while the disks are so full that the ensemble accepts only deletes. A local refusal creates
+ * no transaction, and so uses no disk space.
  *
- * <p>A failed delete is logged too. So if space is scarce and a connection's writes repeatedly delete nothing, the server submits only
- * those of its deletes that would succeed on the local tree. That tree may be stale, so the other deletes fail with the error for a full
- * disk instead of NoNode or a similar error.
+ * <p>A failed delete is written to the transaction log too. A write that deletes nothing is called <em>futile</em>. If space is scarce and
+ * a connection has sent many futile writes, the server submits a delete only if it would succeed on the local tree. That tree may be stale,
+ * so a refused delete fails with the error for a full disk, not with NoNode or a similar error.
  *
  * <p>Owned by the event loop.
  */
@@ -27,8 +28,8 @@ public record FullDiskWrites(
         BooleanSupplier deletesOnly, BooleanSupplier logIsScarce, FullDiskConnects connects, Tree tree, AclRules acls) {
 
     /**
-     * The limit on writes that delete nothing, which fill about 100 KB of log. The limit is high because a cleanup needs the real errors,
-     * and may try to delete many znodes whose creates were refused.
+     * The limit on the futile writes of one connection. That many writes fill about 100 KB of log. The limit is high because a cleanup
+     * script needs the real error codes, and may try to delete many znodes that were never created.
      */
     private static final int FUTILE_WRITES_MAX = 2_000;
 

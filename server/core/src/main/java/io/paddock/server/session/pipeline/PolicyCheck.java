@@ -32,18 +32,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks each request against the access policy when it arrives. The leader may not have the policy, so a write without a grant never
- * leaves this server. Such a write is ordered like a read instead, and gets its response from {@link #refuse}. {@code NodeReads} refuses
- * reads.
+ * Checks each request against the access policy when it arrives. A request needs a <em>grant</em>: a rule of the policy that gives one of
+ * the client's identities permissions on a subtree.
+ *
+ * <p>The leader may not have the policy, so a write without a grant is never sent to the leader. Such a write is ordered like a read
+ * instead, and gets its response from {@link #refuse}. Reads without a grant are refused later, by {@link NodeReads}.
+ *
+ * <p>A client is <em>audited</em> if the access policy does not restrict it, but only records what enforcement would refuse.
  *
  * <p>Owned by the event loop.
  */
 public final class PolicyCheck {
-    /** A znode reaches this version only after 2^32 - 2 writes. */
+    /** A version that no znode has in practice, because reaching it takes 2^32 - 2 writes. */
     private static final int UNUSED_VERSION = -2;
 
     private final Tree tree;
-    private final ReadGate gate;
+    private final ReadGate treeLock;
     private final SessionPasswords passwords;
     private final ClientGrants clients;
     /** Null without a policy. */
@@ -51,15 +55,18 @@ public final class PolicyCheck {
 
     private Policy policyOfLastSweep;
 
-    public PolicyCheck(Tree tree, ReadGate gate, SessionPasswords passwords, ClientGrants clients) {
+    public PolicyCheck(Tree tree, ReadGate treeLock, SessionPasswords passwords, ClientGrants clients) {
         this.tree = tree;
-        this.gate = gate;
+        this.treeLock = treeLock;
         this.passwords = passwords;
         this.clients = clients;
         this.guard = clients.guard();
     }
 
-    /** A read needs no second check while its client has the grants that allowed it. */
+    /**
+     * Returns the grants to check a read against when it is served. Returns {@link Grants#ALL} if the grants are unchanged since they
+     * allowed the read on arrival, which saves a second check.
+     */
     Grants grantsOf(Request read) {
         Grants current = clients.of(read);
         return current.equals(read.allowedBy()) ? Grants.ALL : current;
@@ -67,7 +74,7 @@ public final class PolicyCheck {
 
     /**
      * Returns true if the client's network is allowed. The transport already checks new sockets, and reports them in audit mode. This
-     * second check covers the console, and a reload during a TLS handshake.
+     * second check covers the web console, and a policy reload during a TLS handshake.
      */
     public boolean admits(Connection connection) {
         if (guard == null) {
@@ -88,7 +95,7 @@ public final class PolicyCheck {
                 .toList();
     }
 
-    /** Returns the audited clients, except the console, by their session IDs. Requires a policy. */
+    /** Returns the audited clients, except the web console, by their session IDs. Requires a policy. */
     public Map<Long, Subject> auditedSessions(Set<Connection> connections) {
         Map<Long, Subject> audited = new TreeMap<>();
         for (Connection connection : connections) {
@@ -149,9 +156,9 @@ public final class PolicyCheck {
     }
 
     /**
-     * Returns true if the client may close the session. Without a session secret any client can resume any session, and closing it would
-     * delete the owner's ephemeral znodes. A connection that could have closed the session before a reload still can, so that a mistake in
-     * the policy does not leave a distributed lock held. Requires the tree lock.
+     * Returns true if the client may close the session. Without a session secret, any client can resume another client's session, and could
+     * delete that client's ephemeral znodes by closing it. So the client needs a grant for each of these znodes. Grants from before a
+     * policy reload count too, so that a mistake in the policy does not leave a distributed lock held. Requires the tree lock.
      */
     boolean mayClose(Request close) {
         Subject client = close.subject();
@@ -167,13 +174,16 @@ public final class PolicyCheck {
         return grants.allows(Action.CREATE, ephemeral) || grants.allows(Action.DELETE, ephemeral);
     }
 
-    /** Like {@link #mayClose}, for a client that has disconnected and so is not served in a later lock hold. Call without the tree lock. */
-    boolean mayCloseAfterHangUp(Request close) {
-        gate.enter();
+    /**
+     * Like {@link #mayClose}, but takes the tree lock itself. Used for a client that has disconnected, because the loop will not process
+     * its requests again. Call without the tree lock.
+     */
+    boolean mayCloseAfterDisconnect(Request close) {
+        treeLock.enter();
         try {
-            return gate.isOpen() && mayClose(close);
+            return treeLock.isOpen() && mayClose(close);
         } finally {
-            gate.leave();
+            treeLock.leave();
         }
     }
 
@@ -185,14 +195,18 @@ public final class PolicyCheck {
         return allowed;
     }
 
-    /** Keeper's createIfNotExists and tryRemove succeed on an ancestor, so the rest of their multi must run. */
+    /**
+     * Returns true if this operation of a multi is replaced by a check. This applies to ClickHouse Keeper's createIfNotExists and tryRemove
+     * on an ancestor of the client's subtree. They have no grant, but normally succeed without changing anything, so the rest of the multi
+     * must run.
+     */
     private static boolean becomesCheck(Grants grants, ClientRequest op) {
         return op.usesKeeperExtension() && !grants.allows(op) && grants.tolerates(op);
     }
 
     /**
-     * Returns the request to send to the leader, with tolerated Keeper operations replaced by checks. A check changes nothing, even if the
-     * ancestor has been deleted or emptied meanwhile.
+     * Returns the request to send to the leader, with some Keeper operations {@linkplain #becomesCheck replaced by checks}. A check changes
+     * nothing, even if the ancestor has been deleted or emptied meanwhile.
      */
     static ClientRequest bodyToSubmit(Request write) {
         if (write.subject() == null || !(write.body() instanceof Multi multi) || !multi.usesKeeperExtension()) {
@@ -244,7 +258,8 @@ public final class PolicyCheck {
         } else if (op instanceof Delete && node == Tree.NONE) {
             return ErrorCode.NO_NODE;
         } else if (op instanceof Delete && (tree.childCount(node) > 0 || !grants.allows(Action.LIST, op.path()))) {
-            // A recursive delete that can list an empty znode would retry forever after NotEmpty.
+            // NotEmpty is not returned if the client can see that the znode is empty, because a recursive delete
+            // would then retry forever.
             return ErrorCode.NOT_EMPTY;
         }
         guard.onGrantNeeded(client, op);

@@ -7,15 +7,15 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The connections that have work, in the order in which the shard serves them. Each is queued at most once. Owned by the event loop. */
+/** The connections that have work, in the order in which the event loop serves them. Each is queued at most once. Owned by the event loop. */
 public final class ReadyQueue {
 
     private final FlowControl flow;
     private final ArrayDeque<Connection> ready = new ArrayDeque<>();
 
     /**
-     * Connections whose next request is a large read while the loop is overloaded. They are served last, or a ping would wait for all of
-     * them.
+     * Connections whose next request is a large read while the loop is overloaded. These <em>large readers</em> are served last. Otherwise
+     * a ping would have to wait for all of them.
      */
     private final ArrayDeque<Connection> largeReaders = new ArrayDeque<>();
 
@@ -37,7 +37,7 @@ public final class ReadyQueue {
         return ready.isEmpty() && !hasLargeReader();
     }
 
-    /** Does not count the large readers. */
+    /** Returns the number of queued connections, excluding the large readers. */
     public int size() {
         return ready.size();
     }

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Decodes the frames of an open session, authenticates, and decides the requests that need neither the tree nor the replica (client protocol, section
- * 3.4, steps 1 to 7). Owned by the event loop.
+ * Decodes the frames of an open session, and processes authentication. It also sets the result of each request that needs neither the tree
+ * nor the replica (client protocol, section 3.4, steps 1 to 7). Owned by the event loop.
  */
 public final class RequestDecoder {
 
@@ -80,7 +80,7 @@ public final class RequestDecoder {
             return decodeSasl(new Request(connection, xid, type, null, bytes, large, nowNanos), in);
         }
         Request request =
-                new Request(connection, xid, type, inDialect(connection, body(type, in)), bytes, large, nowNanos);
+                new Request(connection, xid, type, adaptToDialect(connection, body(type, in)), bytes, large, nowNanos);
         classify(request);
         sink.accept(request);
         return null;
@@ -93,17 +93,18 @@ public final class RequestDecoder {
     }
 
     /**
-     * Adapts the request to the connection's dialect. A client that has asked for Keeper's features expects Keeper's multiRead from then
-     * on. If the extensions are disabled, a multi or multiRead that uses them is malformed, and the result is null.
+     * Adapts the request to the protocol dialect of its connection: ZooKeeper's or ClickHouse Keeper's. A client that has asked for the
+     * server's Keeper features expects Keeper's multiRead format from then on. If Keeper's extensions are disabled, a multi or multiRead
+     * that uses them is malformed, and the result is null.
      */
-    private ClientRequest inDialect(Connection connection, ClientRequest body) {
-        boolean discovers = body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path());
+    private ClientRequest adaptToDialect(Connection connection, ClientRequest body) {
+        boolean asksForKeeperFeatures = body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path());
         if (body instanceof GetData get && KeeperFeature.endsWithDiscoveryPath(get.path())) {
             connection.requests().markAsClickHouse();
         }
         if (!keeper.enabled()) {
             return (body instanceof Multi || body instanceof MultiRead) && body.usesKeeperExtension() ? null : body;
-        } else if (discovers) {
+        } else if (asksForKeeperFeatures) {
             connection.requests().useKeeperDialect(keeper.multiReadRequestBytesMax());
         } else if (body instanceof MultiRead multi && connection.requests().usesKeeperDialect()) {
             return new MultiRead(multi.ops(), true);
@@ -141,7 +142,10 @@ public final class RequestDecoder {
         }
     }
 
-    /** A read-only server has only local sessions, and can close them by itself. */
+    /**
+     * Returns true if a read-only server must refuse the operation. Closing a session is allowed, because such a server has only local
+     * sessions.
+     */
     private static boolean needsLeader(OpCode type) {
         return type == OpCode.SYNC || (type.kind() == OpCode.Kind.WRITE && type != OpCode.CLOSE_SESSION);
     }
@@ -173,7 +177,7 @@ public final class RequestDecoder {
         connection.credit().setSuspended(true);
     }
 
-    /** Called when a custom provider has accepted or rejected the auth packet of an authenticating connection. */
+    /** Called when a custom authentication provider has accepted or rejected the auth packet of an authenticating connection. */
     public void onProviderResult(Connection connection, Authenticator.Verdict verdict) {
         connection.moveTo(Connection.Phase.OPEN);
         finishAuth(connection, undecided.remove(connection).xid(), verdict);

@@ -27,22 +27,23 @@ import java.util.function.Consumer;
  *
  * <ol>
  *   <li>A read sees the earlier writes of its connection: it is served only when no write is in flight before it.
- *   <li>A read does not see later writes: a write is submitted only when each read before it is served or deferred. A deferred read is
- *       served before the write is applied, by this loop or by the replica.
- *   <li>An event precedes every response that shows its cause: reads are served only when the {@link StreamCursor} is at the end of the
- *       stream, and the cursor delivers events before the response of their write.
- *   <li>A long read is served from an image right after the lock hold, before the cursor moves again. So it stays in order, and its watches
- *       miss no change.
- *   <li>A read sees the writes of the session's older connections: it waits for its connection's session marker. A write or a sync need not
- *       wait, because the leader orders it after that marker.
+ *   <li>A read does not see later writes: a write is submitted only when each read before it is served or deferred. A {@link DeferredRead}
+ *       lets the write be submitted first, but is served before the write is applied, by this loop or by the replica.
+ *   <li>An event precedes every response that shows its cause: reads are served only when the {@link StreamCursor} has processed all
+ *       applied transactions. The cursor delivers the events of a write before the response to that write.
+ *   <li>A read that is too long for the tree lock is served from a frozen image of the tree. That happens right after the lock is released,
+ *       before the cursor moves again. So it stays in order, and its watches miss no change.
+ *   <li>A read sees the writes of the session's older connections: it waits for its connection's <em>session marker</em>, the transaction
+ *       that the leader commits for a reconnect. A write or a sync need not wait, because the leader orders it after that marker.
  * </ol>
  *
- * <p>If a request cannot get its response, the connection is closed, because no later request may get one. Owned by the event loop.
+ * <p>Responses must be sent in order, so the connection is closed if a request cannot get its response. A request is <em>due</em> when it
+ * is the oldest request of its connection, and is not a write in flight. Owned by the event loop.
  */
 public final class RequestOrder {
 
     /**
-     * The parts of a shard that this class drives.
+     * The components that this class calls.
      *
      * @param eagerAcls null unless ACLs are checked before a write is submitted
      */
@@ -80,7 +81,7 @@ public final class RequestOrder {
     private final boolean localSessions;
     private final Consumer<Connection> close;
 
-    /** The pending long read. Non-null only from its capture, which ends the lock hold, until {@link #finishLongRead}. */
+    /** The pending long read. Non-null only from the time its image is captured until {@link #finishLongRead}. */
     private LongRead longRead;
 
     /** @param close disconnects at once, and closes the transport after the next flush */
@@ -107,7 +108,7 @@ public final class RequestOrder {
         this.close = close;
     }
 
-    // From the client.
+    // Events from the client.
 
     public void onReceived(Request request) {
         Connection connection = request.connection();
@@ -128,7 +129,7 @@ public final class RequestOrder {
      */
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
-        if (connection.isDisconnected() && (isLargeDelete(request) || isForeignClose(request))) {
+        if (connection.isDisconnected() && (isLargeDelete(request) || isForbiddenClose(request))) {
             connection.requests().markBroken();
         } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(request.heapBytes());
@@ -145,23 +146,23 @@ public final class RequestOrder {
         while (queue.hasWaitingWrite()) {
             Request next = queue.firstWaiting();
             if (queue.firstInFlight() != null && isLargeDelete(next)) {
-                return; // It is dropped with the connection, and so are the writes after it.
-            } else if (isForeignClose(next)) {
+                return; // The delete is dropped with the connection, and so are the writes after it.
+            } else if (isForbiddenClose(next)) {
                 return; // The session expires instead.
             } else if (next.isWrite() && fullDisk.excludes(next)) {
                 queue.refuseFirstWaiting(spaceError);
                 listener.writeRefusedForDisk();
             } else if (next.isWrite()) {
                 submissions.addWrite(next, queue.submitFirstWaiting());
-                submissions.hurry();
+                submissions.markUrgent();
             } else {
                 queue.dropFirstWaiting();
             }
         }
     }
 
-    private boolean isForeignClose(Request afterHangUp) {
-        return PolicyCheck.isUncheckedClose(afterHangUp) && !policy.mayCloseAfterHangUp(afterHangUp);
+    private boolean isForbiddenClose(Request request) {
+        return PolicyCheck.isUncheckedClose(request) && !policy.mayCloseAfterDisconnect(request);
     }
 
     public void onDisconnected(Connection connection) {
@@ -195,7 +196,10 @@ public final class RequestOrder {
                         || responder.mayBeLarge(due));
     }
 
-    /** Serves the reads that are due and submits the writes that are ready. A step that stops early requeues the connection if necessary. */
+    /**
+     * Serves the reads that are due and submits the writes that are ready. If work remains that can be done later, the connection is queued
+     * again.
+     */
     public void advance(Connection connection, boolean holdsLock) {
         RequestQueue queue = connection.requests();
         boolean progress;
@@ -271,8 +275,8 @@ public final class RequestOrder {
         return holdsLock;
     }
 
-    private boolean lacksDiskSpace(Request write, boolean mayAskTree) {
-        return fullDisk.restricts(write) && !(mayAskTree && fullDisk.wouldDelete(write));
+    private boolean lacksDiskSpace(Request write, boolean mayReadTree) {
+        return fullDisk.restricts(write) && !(mayReadTree && fullDisk.wouldDelete(write));
     }
 
     /**
@@ -290,8 +294,9 @@ public final class RequestOrder {
     }
 
     /**
-     * Returns false if the write must wait for the requests in flight. Closing a local session creates no transaction, so the replica would
-     * not look up the deferred reads before it, and its response would overtake the writes in flight.
+     * Returns false if the write must wait for the requests in flight. This applies to large deletes and to closeSession. Closing a local
+     * session creates no transaction. So the replica would not look up the deferred reads before it, and its response would overtake the
+     * writes in flight.
      */
     private boolean maySubmit(Request write, RequestQueue queue) {
         if (queue.firstInFlight() != null && isLargeDelete(write)) {
@@ -352,7 +357,10 @@ public final class RequestOrder {
         return true;
     }
 
-    /** Responds to the long read of the last lock hold, and returns true if it has done so. Call without the lock, before the cursor moves. */
+    /**
+     * Responds to the pending long read, if there is one, and returns true if it has done so. Call without the lock, before the cursor
+     * moves.
+     */
     public boolean finishLongRead() {
         if (longRead == null) {
             return false;
@@ -379,8 +387,8 @@ public final class RequestOrder {
     }
 
     /**
-     * Lets a ping get its response while the cursor is behind, because a ping reveals nothing about the tree. The response carries the
-     * delivered zxid, because a client may assume that it has all events up to a ping's zxid.
+     * Lets a ping get its response while the cursor still has events to deliver, because a ping reveals nothing about the tree. The
+     * response carries the zxid up to which events were delivered, because a client may assume that it has all events up to a ping's zxid.
      */
     private boolean tryDecidePing(Request read) {
         boolean isPing = read.type() == OpCode.PING && read.decision() == null;
@@ -397,7 +405,7 @@ public final class RequestOrder {
         }
     }
 
-    // From the replica.
+    // Results from the replica.
 
     public boolean hasReadsBefore(Answer answer) {
         ClientWrite origin = submissions.originOf(answer);
@@ -434,8 +442,9 @@ public final class RequestOrder {
     }
 
     /**
-     * Fails the missed reads with ConnectionLoss, for ClickHouse only. ClickHouse loses its session when its connection closes, but retries
-     * after ConnectionLoss. Other clients need a real disconnect, because Curator waits for a reconnect after this error.
+     * Fails the deferred reads that were not served before the write was applied, with ConnectionLoss. This is done for ClickHouse only.
+     * ClickHouse loses its session when its connection closes, but retries after ConnectionLoss. Other clients need a real disconnect,
+     * because Curator waits for a reconnect after this error.
      */
     private void failMissedReads(Request write, List<DeferredRead> overtaken, long zxid) {
         long zxidBefore = write.type() == OpCode.SYNC ? zxid : zxid - 1;
@@ -470,7 +479,7 @@ public final class RequestOrder {
         Request write = requestOf(origin);
         Connection connection = write.connection();
         if (write.answer() != null) {
-            return; // A sync that a later write has completed.
+            return; // This is a sync that was already completed by the commit of a later write.
         } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(-write.heapBytes());
             write.releaseBody();

@@ -47,7 +47,10 @@ public final class RequestThrottle {
         options = newOptions;
     }
 
-    /** After the throttle is turned off, requests still queue until the earlier ones have left. */
+    /**
+     * Queues the request, or passes it on if the throttle is off. Even then it is queued while earlier requests are waiting, to keep the
+     * order.
+     */
     public void add(Request request) {
         if (options.requestsMax() > 0 || !queue.isEmpty()) {
             queue.add(request);
@@ -64,7 +67,7 @@ public final class RequestThrottle {
         return !queue.isEmpty() && !isFull();
     }
 
-    /** Admits requests until the throttle is full. Nothing polls: the shard calls this after it has written responses. */
+    /** Admits requests until the throttle is full. The event loop calls this after it has written responses, so no polling is needed. */
     public void admit(long nowNanos) {
         while (!queue.isEmpty()) {
             Request head = queue.peek();
@@ -103,7 +106,7 @@ public final class RequestThrottle {
         return options.requestsMax() > 0 && options.requestsMax() <= flow.admitted();
     }
 
-    /** Once a request is dropped, all later ones of its connection are dropped too. */
+    /** Returns true if the request must be dropped. Once a request is dropped, all later requests of its connection are dropped too. */
     private boolean isDropped(Request head, long waitedMs) {
         Connection connection = head.connection();
         if (!connection.requests().isBroken() && options.dropStale() && isStale(head, waitedMs)) {
@@ -125,9 +128,12 @@ public final class RequestThrottle {
         return (late || abandoned) && request.type() != OpCode.CLOSE_SESSION;
     }
 
-    /** An error that was decided before the throttle takes precedence (client protocol, section 3.4). */
+    /**
+     * Returns true if the request may fail with ThrottledOp. An error that was determined before the throttle takes precedence (client
+     * protocol, section 3.4).
+     */
     private static boolean mayBeRefused(Request request) {
-        boolean open = request.decision() == null || request.decision().err() == ErrorCode.MARSHALLING_ERROR;
-        return open && request.type() != OpCode.PING && request.type() != OpCode.CLOSE_SESSION;
+        boolean isUndecided = request.decision() == null || request.decision().err() == ErrorCode.MARSHALLING_ERROR;
+        return isUndecided && request.type() != OpCode.PING && request.type() != OpCode.CLOSE_SESSION;
     }
 }

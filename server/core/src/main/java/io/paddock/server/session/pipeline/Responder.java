@@ -35,7 +35,20 @@ import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteResults;
 import java.util.List;
 
-/** Writes the response to a request that is due, and records it in the statistics. Owned by the event loop. */
+/**
+ * Writes the response to the oldest request of a connection, and records it in the statistics.
+ *
+ * <p>The comments below use these terms:
+ *
+ * <ul>
+ *   <li>A <em>long</em> read would hold the tree lock for too long, so it is served from an image: a frozen view of the tree.
+ *   <li>A <em>huge</em> response is larger than the loop's reusable buffers.
+ *   <li>A <em>deferred</em> read ({@link DeferredRead}) may be overtaken by a later write of the same connection.
+ *   <li>A one-time watch is <em>parked</em> if its client restored it without permission from the access policy; see {@code ParkedWatches}.
+ * </ul>
+ *
+ * <p>Owned by the event loop.
+ */
 public final class Responder {
 
     /** The outcome of an attempt to serve a read. */
@@ -167,7 +180,7 @@ public final class Responder {
         watches.resumeParked(write, outbox.of(write.connection()).buffer());
     }
 
-    /** Responds to a read or a decided request. Requires the tree lock. */
+    /** Responds to a read, or to a request whose result is already decided. Requires the tree lock. */
     Result read(Request read, FlowControl flow) {
         Output output = outbox.of(read.connection());
         if (read.decision() == null) {
@@ -179,7 +192,8 @@ public final class Responder {
             refuseRestore(read, set, output.buffer());
             return Result.WATCHES_REFUSED;
         }
-        // A deferred read must be claimed under the lock. It was short when it was deferred.
+        // A deferred read never uses an image, because it must be marked as served under the tree lock. It was short
+        // when it was deferred.
         boolean mayCapture = NodeReads.fitsImage(read.body()) && read.decision() == null && read.deferred() == null;
         if (mayCapture && nodes.visitsMoreThan(limits.lockedVisitsMax(), read.body())) {
             return Result.LONG;
@@ -187,7 +201,10 @@ public final class Responder {
         return read(read, output, flow, mayCapture);
     }
 
-    /** Freezes the tree for a {@linkplain Result#LONG long} read, and ends the lock hold. Requires the tree lock. */
+    /**
+     * Freezes the tree for a {@linkplain Result#LONG long} read, and uses up the work budget, so that the loop releases the lock next.
+     * Requires the tree lock.
+     */
     TreeView.Image capture(Request read) {
         work.addSteps(WorkBudget.HOLD_STEPS);
         return nodes.capture(read.body());
@@ -312,15 +329,15 @@ public final class Responder {
     }
 
     /**
-     * After a reconnect, a client gets the events since the last zxid that it has seen. So a response that shows no znode must not move that zxid past
-     * the events that the access policy withholds.
+     * Returns true if the response must not advance the client's last seen zxid. After a reconnect, a client gets only the events since
+     * that zxid. So a response that reveals no znode must not move the zxid past events that the access policy is withholding.
      */
     private boolean keepsSeenZxid(Request request, ErrorCode err) {
         ClientRequest body = request.body();
-        boolean showsNoZnode = err == ErrorCode.NO_AUTH
+        boolean revealsNoZnode = err == ErrorCode.NO_AUTH
                 ? body != null && !policy.grantsOf(request).allows(body)
                 : request.type() == OpCode.PING || body instanceof SetWatches;
-        return showsNoZnode
+        return revealsNoZnode
                 && request.connection().requests().seenZxid() > 0
                 && watches.mayLackGrant(request.connection());
     }
@@ -363,11 +380,11 @@ public final class Responder {
             writeReports.respond(request, policy.grantsOf(request), write, out);
             return ErrorCode.OK;
         } else if (body instanceof WhoAmI) {
-            List<AuthId> shown = request.identities().stream()
+            List<AuthId> visibleIdentities = request.identities().stream()
                     .filter(identity -> authenticator.userName(identity) != null)
                     .toList();
             out.vector(
-                    shown,
+                    visibleIdentities,
                     (AuthId identity, WireOutput to) ->
                             to.string(identity.scheme()).string(authenticator.userName(identity)));
             return ErrorCode.OK;

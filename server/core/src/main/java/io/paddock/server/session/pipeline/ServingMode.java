@@ -1,6 +1,6 @@
 package io.paddock.server.session.pipeline;
 
-/** What a server can do for its clients. */
+/** The mode in which a server serves its clients. It determines how writes and syncs are handled. */
 public enum ServingMode {
     /** The server has every committed write, so a sync is a read. */
     STANDALONE,

@@ -9,7 +9,7 @@ import io.paddock.server.session.password.SessionPasswords;
 import io.paddock.server.tree.AclRules;
 
 /**
- * The services that the server provides to the shards of one event loop.
+ * The services that the server provides to a {@code SessionShard}, which manages the client connections of one event loop.
  *
  * @param policy null without an access policy
  * @param hashSeed keeps clients from choosing paths that collide in the watch table

@@ -11,10 +11,11 @@ import io.paddock.server.txn.Change;
 import java.util.List;
 
 /**
- * A shard's position in the stream of {@link Applied} batches. It reports events and the results of writes in zxid order.
+ * An event loop's position in the <em>stream</em>: the linked list of {@link Applied} batches, to which the replica thread appends when it
+ * has applied transactions. The cursor delivers watch events and the results of writes in zxid order.
  *
  * <p>One batch causes an event for each change and watcher, and these events may not fit into the heap. So the cursor stops, even within a
- * batch, when there are enough events for a flush. The shard is then <em>behind</em>: the tree shows changes that watchers have not seen,
+ * batch, when there are enough events for a flush. The cursor is then <em>behind</em>: the tree shows changes that watchers have not seen,
  * so no read may be served. Writes and connect requests are still submitted, and a ping at the head of its queue still gets a response.
  *
  * <p>Owned by the event loop.
@@ -26,8 +27,8 @@ public final class StreamCursor {
         void onSessionOpened(SessionOpened session);
 
         /**
-         * Returns true if the {@link Answer} belongs to a write of this shard that has overtaken reads, until {@link #onReadsBefore} is
-         * called for it.
+         * Returns true if this is the result of a write that this loop submitted ahead of earlier reads of the same connection. Returns
+         * false once {@link #onReadsBefore} has responded to those reads.
          */
         boolean hasReadsBefore(Answer answer);
 
@@ -38,7 +39,10 @@ public final class StreamCursor {
 
         void onSessionClosed(long sessionId);
 
-        /** Called before the write results of the same batch, which may close the connection before {@link #onRevoked} is called. */
+        /**
+         * Announces that a connection is about to be closed by a {@link Revocation}. Called before the write results of the same batch are
+         * delivered, because those may close the connection before {@link #onRevoked} is called.
+         */
         void onRevocationAhead(Revocation revocation);
 
         void onRevoked(Revocation revocation);
@@ -46,16 +50,19 @@ public final class StreamCursor {
         void onPassed(Applied batch);
     }
 
-    /** The limit on the memory of unprocessed batches while the shard is behind: about 200,000 changes. */
+    /**
+     * The limit on the memory of unprocessed batches while the cursor is behind. It corresponds to about 200,000 changes. Above the limit,
+     * the busiest watchers are disconnected.
+     */
     public static final long AHEAD_BYTES_MAX = 32 << 20;
 
-    /** How long reads may wait for events: a third of the usual session timeout. */
+    /** How long the cursor may be behind before the busiest watchers are disconnected. This is a third of the usual session timeout. */
     public static final long BEHIND_MS_MAX = 10_000;
 
     /** The approximate memory of a change, without its path. */
     private static final int CHANGE_BYTES = 128;
 
-    private final ReadGate gate;
+    private final ReadGate treeLock;
     private final ShardClock clock;
     private final WatchDelivery events;
 
@@ -68,15 +75,15 @@ public final class StreamCursor {
     private boolean behind;
     private long behindSinceMs;
 
-    /** {@link #aheadBytes} covers the batches after {@link #batch}, up to and including this one. */
-    private Applied weighed;
+    /** {@link #unprocessedBytes} covers the batches after {@link #batch}, up to and including this one. */
+    private Applied lastMeasured;
 
-    private long aheadBytes;
+    private long unprocessedBytes;
 
-    public StreamCursor(Applied start, ReadGate gate, ShardClock clock, WatchDelivery events) {
+    public StreamCursor(Applied start, ReadGate treeLock, ShardClock clock, WatchDelivery events) {
         this.batch = start;
-        this.weighed = start;
-        this.gate = gate;
+        this.lastMeasured = start;
+        this.treeLock = treeLock;
         this.clock = clock;
         this.events = events;
     }
@@ -106,18 +113,18 @@ public final class StreamCursor {
 
     /**
      * Processes at most this many further batches. The cursor fetches a batch before it checks the {@link ReadGate}, so it never enters a
-     * batch of a later term.
+     * batch that was appended after its connections stopped being served.
      */
     public void advance(int batchesMax, Listener listener) {
         boolean wasBehind = behind;
         if (wasBehind) {
-            if (weighAhead() > AHEAD_BYTES_MAX || clock.nowMs() - behindSinceMs > BEHIND_MS_MAX) {
+            if (measureUnprocessedBytes() > AHEAD_BYTES_MAX || clock.nowMs() - behindSinceMs > BEHIND_MS_MAX) {
                 events.disconnectBusiest();
             }
             deliver(listener);
         }
         for (int entered = 0;
-                !behind && entered < batchesMax && batch.next() != null && gate.leadsBeyond(batch);
+                !behind && entered < batchesMax && batch.next() != null && treeLock.leadsBeyond(batch);
                 entered++) {
             enter(batch.next());
             batch.opened().forEach(listener::onSessionOpened);
@@ -131,10 +138,10 @@ public final class StreamCursor {
 
     @SuppressWarnings("ReferenceEquality") // A batch is a position in the stream.
     private void enter(Applied next) {
-        if (weighed == batch) {
-            weighed = next;
+        if (lastMeasured == batch) {
+            lastMeasured = next;
         } else {
-            aheadBytes -= weigh(next);
+            unprocessedBytes -= estimateBytes(next);
         }
         batch = next;
         changesDone = 0;
@@ -151,8 +158,8 @@ public final class StreamCursor {
     }
 
     /**
-     * Delivers each transaction in this order: the reads that its write has overtaken, its events, and its response. So no client's view
-     * goes back in time.
+     * Delivers each transaction in this order: the responses to the reads that its write has overtaken, then its events, and then the
+     * response to the write. So no client's view goes back in time.
      */
     private boolean tryDeliverTransactions(Listener listener) {
         List<Answer> answers = batch.answers();
@@ -174,7 +181,9 @@ public final class StreamCursor {
         return tryFireUpTo(Long.MAX_VALUE);
     }
 
-    /** These changes had no watchers, and must not fire the watches that the deferred reads are about to set. */
+    /**
+     * Skips the changes before this zxid. They had no watchers, and must not trigger the watches that the overtaken reads are about to set.
+     */
     private void skipChangesBefore(long zxid) {
         List<Change> changes = batch.changes();
         while (changesDone < changes.size() && changes.get(changesDone).zxid() < zxid) {
@@ -182,7 +191,7 @@ public final class StreamCursor {
         }
     }
 
-    /** Without watchers there is nothing to fire until a read sets a watch. */
+    /** Fires the events up to this zxid. Returns false if the output must be flushed first. Does nothing while the loop has no watchers. */
     private boolean tryFireUpTo(long zxid) {
         List<Change> changes = batch.changes();
         while (events.hasWatchers()
@@ -196,15 +205,15 @@ public final class StreamCursor {
         return true;
     }
 
-    private long weighAhead() {
-        while (weighed.next() != null) {
-            weighed = weighed.next();
-            aheadBytes += weigh(weighed);
+    private long measureUnprocessedBytes() {
+        while (lastMeasured.next() != null) {
+            lastMeasured = lastMeasured.next();
+            unprocessedBytes += estimateBytes(lastMeasured);
         }
-        return aheadBytes;
+        return unprocessedBytes;
     }
 
-    private static long weigh(Applied batch) {
+    private static long estimateBytes(Applied batch) {
         long bytes = 0;
         for (Change change : batch.changes()) {
             bytes += CHANGE_BYTES + change.path().length();

@@ -60,7 +60,7 @@ public final class Submissions {
         flow.onWriteSubmitted();
     }
 
-    /** Returns the origin of the {@link Answer} if it belongs to a write of this loop, or else null. */
+    /** Returns the {@link ClientWrite} that this result belongs to, or null if this loop did not submit the write. */
     ClientWrite originOf(Answer answer) {
         return answer.origin() instanceof ClientWrite write && write.comesFrom(loop) ? write : null;
     }
@@ -70,7 +70,7 @@ public final class Submissions {
         urgent = true;
     }
 
-    void hurry() {
+    void markUrgent() {
         urgent = !batch.isEmpty();
     }
 

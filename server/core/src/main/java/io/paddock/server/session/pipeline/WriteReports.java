@@ -14,7 +14,10 @@ import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.PlainCreates;
 import io.paddock.server.txn.WriteResults;
 
-/** Responds to getWriteResult (client protocol, section 3.12). Owned by the event loop. Every method requires the tree lock. */
+/**
+ * Responds to getWriteResult (client protocol, section 3.12). A client sends that request after a reconnect, to learn the result of a write
+ * whose response was lost. Owned by the event loop. Every method requires the tree lock.
+ */
 record WriteReports(Tree tree, WriteResults results, AnswerAudit audit) {
 
     boolean mayBeLarge(Request request) {
@@ -30,9 +33,9 @@ record WriteReports(Tree tree, WriteResults results, AnswerAudit audit) {
         }
         out.int32(report.status().code());
         if (report.status() == WriteStatus.EXECUTED) {
-            audit.onOutcomeShown(request, report.outcome());
+            audit.auditReportedOutcome(request, report.outcome());
             Outcome outcome = PlainCreates.withStats(KeeperOutcomes.ofType(write.type(), report.outcome()));
-            // A frame has the same encoding as a buffer.
+            // The original response is embedded as a buffer field. A frame and a buffer are both length-prefixed.
             Replies.toWrite(out, connection, write.xid(), write.type(), null, report.zxid(), outcome);
         } else {
             out.buffer(null);
@@ -46,8 +49,13 @@ record WriteReports(Tree tree, WriteResults results, AnswerAudit audit) {
     }
 
     /**
-     * The result is unknown without a session marker, because the write may still be in flight. It is also unknown after the session has
-     * ended, because its results are dropped then.
+     * Looks up the result of the write. The result is unknown in two cases:
+     *
+     * <ul>
+     *   <li>The connection does not track writes. Then the reconnect may not have fenced the old connection with a session marker
+     *       transaction, so the write may still be in flight.
+     *   <li>The session has closed or expired, so its results have been dropped.
+     * </ul>
      */
     private WriteResults.Report report(Connection connection, GetWriteResult write) {
         long sessionId = connection.sessionId();
