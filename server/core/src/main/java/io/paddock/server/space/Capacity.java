@@ -5,11 +5,12 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * The storage capacity of a server or of a whole ensemble. On the wire: int64 treeBytes, int32 disk level. The window is optional, so it is
- * written separately at the end of a packet.
+ * The storage capacity of a server or of a whole ensemble. The wire format is int64 treeBytes, int32 disk level. The window
+ * ({@code windowBytes}) is optional, so it is written separately at the end of a packet.
  *
  * @param treeBytes the limit on the tree's estimated heap, or {@link #NO_LIMIT}
- * @param windowBytes how much a server's disk can accept before the next acknowledgement, or {@link #NO_LIMIT}; an ensemble has no window
+ * @param windowBytes the bytes of unacknowledged proposals that a server's disk has space for, or {@link #NO_LIMIT}; an ensemble has no
+ *     window
  */
 public record Capacity(long treeBytes, DiskLevel disk, long windowBytes) {
 
@@ -59,7 +60,7 @@ public record Capacity(long treeBytes, DiskLevel disk, long windowBytes) {
         return treeBytes / 32;
     }
 
-    /** Sessions may use this much even if the tree is full. The minimum lets an operator connect under a very low limit. */
+    /** Returns the heap that sessions may use even if the tree is full. The minimum lets an operator connect under a very low limit. */
     public long sessionBytes() {
         return Math.max(256 << 10, treeBytes / 16);
     }

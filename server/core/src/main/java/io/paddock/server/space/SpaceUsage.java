@@ -26,8 +26,8 @@ public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced, boolea
     }
 
     /**
-     * Returns true if the leader refuses growth. The tree counts as full at 99 % of the limit, because the last request that fits rarely
-     * fills it exactly.
+     * Returns true if the leader refuses requests that grow the tree. The tree counts as full at 99 % of the limit, because the last
+     * request that fits rarely fills it exactly.
      */
     public boolean refusesGrowth() {
         return enforced != null && (enforced.disk() != DiskLevel.NORMAL || treeBytes >= enforced.treeBytes() * 0.99);
