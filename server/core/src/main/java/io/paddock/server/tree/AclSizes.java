@@ -12,10 +12,10 @@ public final class AclSizes {
     /** The fixed part of an encoded entry: the permissions, and the lengths of the scheme and the ID. */
     private static final int ENCODED_ENTRY_BYTES = 3 * Integer.BYTES;
 
-    /** The entry itself, and the reference to it. */
+    /** The heap usage of one ACL entry and of the reference to it. */
     private static final int HEAP_ENTRY_BYTES = 28;
 
-    /** An identity object, the string of its ID, and the header of that string's array. Scheme strings are shared. */
+    /** The heap usage of an identity object, the string of its ID, and the header of that string's array. Scheme strings are shared. */
     private static final int HEAP_IDENTITY_BYTES = 64;
 
     private static final int HEAP_LIST_BYTES = 40;
@@ -66,7 +66,7 @@ public final class AclSizes {
         return bytes;
     }
 
-    /** A string takes 2 bytes for each character unless all its characters are Latin-1. */
+    /** Returns the heap usage of a string's characters: 1 byte each if all are Latin-1, and otherwise 2 bytes each. */
     private static long heap(String text) {
         int length = length(text);
         int latin1 = 0;

@@ -5,11 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Finds a position among the children of a znode, which are linked in czxid order, and iterates from there.
+ * Finds a position among the children of a znode, which are linked in czxid order, and iterates from there. Znodes are identified by their
+ * numbers in the {@link Tree}.
  *
  * <p>The list has no index, which would cost memory for every znode. Instead, each step of a search also samples one znode of the whole
- * tree, and jumps to it if it is a sibling nearer to the target. After s samples about N/s children remain in a tree of N znodes. So a
- * search takes about sqrt(N) steps, and never more than a plain walk.
+ * tree, and jumps to it if it is a sibling nearer to the target. In a tree of N znodes, about N/s children remain between the position and
+ * the target after s samples. So a search takes about sqrt(N) steps, and never more than a plain walk.
  *
  * <p>Used by one thread at a time, under the tree lock.
  */
@@ -28,7 +29,8 @@ public final class ChildCursor {
     /**
      * Returns the first child whose czxid is at least {@code minCzxid}, or {@link Tree#NONE}.
      *
-     * @param hint a number that a znode of this tree once had, or {@link Tree#NONE}; the search starts there if that is an earlier child
+     * @param hint the number of a current or former znode, or {@link Tree#NONE}; the search starts there if it is a child that precedes the
+     *     target
      */
     public int seek(int parent, long minCzxid, int hint) {
         int last = znodes.lastChild(parent);
@@ -87,19 +89,22 @@ public final class ChildCursor {
         out.buffer(packed, Znode.nameFrom(packed), Znode.nameLength(packed));
     }
 
-    /** Compares the names of two znodes as {@link String#compareTo} does. Valid names have no surrogates, so their UTF-8 bytes have that order. */
+    /**
+     * Compares the names of two znodes as {@link String#compareTo} does. Valid names have no surrogates, so comparing their UTF-8 bytes
+     * gives the same order.
+     */
     public int compareNames(int n, int m) {
         steps++;
-        byte[] one = znodes.packed(n);
+        byte[] first = znodes.packed(n);
         byte[] other = znodes.packed(m);
-        int from = Znode.nameFrom(one);
+        int from = Znode.nameFrom(first);
         int otherFrom = Znode.nameFrom(other);
-        int length = Znode.nameLength(one);
+        int length = Znode.nameLength(first);
         int otherLength = Znode.nameLength(other);
-        int at = Arrays.mismatch(one, from, from + length, other, otherFrom, otherFrom + otherLength);
+        int at = Arrays.mismatch(first, from, from + length, other, otherFrom, otherFrom + otherLength);
         if (at < 0 || at == length || at == otherLength) {
             return length - otherLength;
         }
-        return Byte.compareUnsigned(one[from + at], other[otherFrom + at]);
+        return Byte.compareUnsigned(first[from + at], other[otherFrom + at]);
     }
 }

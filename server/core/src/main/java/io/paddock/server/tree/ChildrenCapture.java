@@ -4,12 +4,12 @@ import io.paddock.common.wire.WireOutput;
 import java.util.function.Consumer;
 
 /**
- * The children of one znode at one moment. Encoding millions of names takes too long for the tree lock, so an event loop does it after it
- * has released the lock. Immutable. The thread that created the capture must close it exactly once.
+ * A frozen view of the children of one znode. Encoding millions of names would hold the tree lock for too long, so an event loop does it
+ * after it has released the lock. Immutable. The thread that created the capture must close it exactly once.
  */
 public final class ChildrenCapture implements AutoCloseable {
 
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private final Runnable release;
     private final Znodes znodes;
@@ -23,23 +23,23 @@ public final class ChildrenCapture implements AutoCloseable {
         this.length = length;
     }
 
-    /** Returns the bytes of all pieces together. */
+    /** Returns the total length of the encoded list in bytes. */
     public long length() {
         return length;
     }
 
-    /** Encodes the same bytes as {@link Tree#writeChildren}, in pieces. A piece is valid only during the consumer's call. */
-    public void encode(Consumer<Slice> pieces) {
-        WireOutput out = new WireOutput(PIECE_BYTES).int32(znodes.childCount(parent));
+    /** Encodes the same bytes as {@link Tree#writeChildren}, in chunks. Each chunk is valid only during the consumer's call. */
+    public void encode(Consumer<Slice> consumer) {
+        WireOutput out = new WireOutput(CHUNK_BYTES).int32(znodes.childCount(parent));
         for (int child = znodes.firstChild(parent); child != Znodes.NONE; child = znodes.nextSibling(child)) {
             byte[] packed = znodes.packed(child);
-            if (out.size() + Integer.BYTES + Znode.nameLength(packed) > PIECE_BYTES) {
-                pieces.accept(new Slice(out.array(), 0, out.size()));
+            if (out.size() + Integer.BYTES + Znode.nameLength(packed) > CHUNK_BYTES) {
+                consumer.accept(new Slice(out.array(), 0, out.size()));
                 out.clear();
             }
             out.buffer(packed, Znode.nameFrom(packed), Znode.nameLength(packed));
         }
-        pieces.accept(new Slice(out.array(), 0, out.size()));
+        consumer.accept(new Slice(out.array(), 0, out.size()));
     }
 
     @Override

@@ -18,10 +18,13 @@ final class Digester {
      */
     static final int JOINED_BYTES_MAX = 1020;
 
-    /** The offset of the pzxid in the digest's input. It is the third field there, but the last field in a snapshot. */
+    /**
+     * The offset of the pzxid in the digest's input. The pzxid is the third stat field there, but the last field in a snapshot. So the
+     * fields that follow it in the digest's input are shifted by 8 bytes.
+     */
     private static final int PZXID = StatPersisted.CTIME;
 
-    private static final int MOVED = Long.BYTES;
+    private static final int SHIFT_AFTER_PZXID = Long.BYTES;
 
     private final CRC32 crc = new CRC32();
 
@@ -32,17 +35,18 @@ final class Digester {
     void stat(byte[] in, int from) {
         System.arraycopy(in, from, joined, JOINED_BYTES_MAX, PZXID);
         System.arraycopy(in, from + StatPersisted.PZXID, joined, JOINED_BYTES_MAX + PZXID, Long.BYTES);
-        System.arraycopy(in, from + PZXID, joined, JOINED_BYTES_MAX + PZXID + MOVED, StatPersisted.PZXID - PZXID);
+        System.arraycopy(
+                in, from + PZXID, joined, JOINED_BYTES_MAX + PZXID + SHIFT_AFTER_PZXID, StatPersisted.PZXID - PZXID);
     }
 
     /** Sets the stat for the next digest from the znode, with the given cversion and pzxid. */
     void stat(Znode znode, int cversion, long pzxid) {
-        BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.OWNER, znode.owner);
-        BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.AVERSION, znode.aversion);
-        BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.CVERSION, cversion);
-        BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.VERSION, znode.version);
-        BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.MTIME, znode.mtime);
-        BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.CTIME, znode.ctime);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + SHIFT_AFTER_PZXID + StatPersisted.OWNER, znode.owner);
+        BigEndian.setInt32(joined, JOINED_BYTES_MAX + SHIFT_AFTER_PZXID + StatPersisted.AVERSION, znode.aversion);
+        BigEndian.setInt32(joined, JOINED_BYTES_MAX + SHIFT_AFTER_PZXID + StatPersisted.CVERSION, cversion);
+        BigEndian.setInt32(joined, JOINED_BYTES_MAX + SHIFT_AFTER_PZXID + StatPersisted.VERSION, znode.version);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + SHIFT_AFTER_PZXID + StatPersisted.MTIME, znode.mtime);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + SHIFT_AFTER_PZXID + StatPersisted.CTIME, znode.ctime);
         BigEndian.setInt64(joined, JOINED_BYTES_MAX + PZXID, pzxid);
         BigEndian.setInt64(joined, JOINED_BYTES_MAX + StatPersisted.MZXID, znode.mzxid);
         BigEndian.setInt64(joined, JOINED_BYTES_MAX + StatPersisted.CZXID, znode.czxid);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ephemerals of a {@link Tree} at one moment. Building millions of paths takes seconds, which is too long for the
- * replica thread. Immutable. The caller must close the capture, like a {@link TreeCapture}.
+ * A frozen view of the ephemeral znodes of a {@link Tree}. Building millions of paths takes seconds, which would block the replica thread
+ * for too long, so another thread builds them from this view. Immutable. The caller must close the capture, like a {@link TreeCapture}.
  */
 public final class EphemeralsCapture implements AutoCloseable {
 

@@ -12,25 +12,31 @@ import java.util.List;
  */
 public final class Footprint {
 
-    /** The record of a znode that has, or once had, children. */
+    /** The size of the additional record for a znode that has, or once had, children. */
     public static final int PARENT_BYTES = 32;
 
-    /** A session's entries in the tree, the leader's expiry table, the table of session ages, and a snapshot's copy. */
+    /** The size of a session's entries in the tree, the leader's expiry table, the table of session ages, and a snapshot's copy. */
     public static final int SESSION_BYTES = 256;
 
-    /** The stat of a modified znode. It is counted from the znode's creation, so that a write of equal length never grows the tree. */
+    /**
+     * The size of the stat of a modified znode. It is counted from the znode's creation, so that a write of equal length never grows the
+     * tree.
+     */
     private static final int STAT_BYTES = 42;
 
-    /** The array's header and padding, the reference to the array, the znode's columns and its slot in the index. */
+    /**
+     * The fixed cost of a znode: the header and padding of its byte array, the reference to that array, its entries in the tree's other
+     * per-znode arrays, and its slot in the path index.
+     */
     private static final int INDEX_BYTES = 60;
 
-    /** The owner field in the znode's array, and the znode's entry in the owner's set. */
+    /** The size of the owner field in the znode's array, and of the znode's entry in the owner's set. */
     private static final int OWNER_BYTES = 32;
 
-    /** An ACL's entry in the table, and in the map that is built while a snapshot is written or read. */
+    /** The size of an ACL's entry in the ACL table, and in the map that is built while a snapshot is written or read. */
     private static final int ACL_ENTRY_BYTES = 140;
 
-    /** A quota's limits and usage, its entry in the table, and the object of its path. */
+    /** The size of a quota's limits and usage, its entry in the quota table, and its path object. */
     private static final int QUOTA_BYTES = 200;
 
     /**
@@ -63,7 +69,7 @@ public final class Footprint {
         return isLimits ? ofQuota(path.length()) : 0;
     }
 
-    /** Unlike a znode, a quota stores its whole path. */
+    /** Returns the heap usage of a quota. Unlike a znode, a quota stores its whole path. */
     static long ofQuota(int limitsPathBytes) {
         return QUOTA_BYTES + HeapRegions.bytesOfArray(limitsPathBytes);
     }
@@ -72,7 +78,7 @@ public final class Footprint {
         return to - from == expected.length && Arrays.equals(name, from, to, expected, 0, expected.length);
     }
 
-    /** A znode is owned if it is an ephemeral, a container or a TTL node. */
+    /** Returns the heap usage of a znode. {@code owned} is true for an ephemeral, a container or a TTL znode. */
     public static long ofZnode(int nameBytes, int dataBytes, boolean owned) {
         return INDEX_BYTES
                 + HeapRegions.bytesOfArray((long) STAT_BYTES + nameBytes + dataBytes)
@@ -80,8 +86,8 @@ public final class Footprint {
     }
 
     /**
-     * Equal ACLs count once in a tree. The open ACL is free: one server's table may have an entry for it where another's has none, and an operator
-     * may need it to make a subtree deletable.
+     * Returns the heap usage of an ACL. Equal ACLs count once in a tree. The open ACL counts as 0 for two reasons. First, servers differ in
+     * whether their ACL table has an entry for it. Second, an operator may have to set it to delete a subtree when the tree is full.
      */
     public static long ofAcl(List<Acl> acl) {
         return acl.equals(Acl.OPEN) ? 0 : ACL_ENTRY_BYTES + AclSizes.heap(acl);

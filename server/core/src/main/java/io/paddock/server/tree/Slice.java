@@ -4,7 +4,7 @@ import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 
 /**
- * The data of a znode, as a range of a borrowed array.
+ * The data of a znode, as a range of an array that is not copied.
  *
  * @param in null if the data is null; the length is then 0
  */

@@ -12,11 +12,11 @@ import java.util.List;
  * longer counts toward its ancestors. So the list names {@code /app/jobs/queue} with its million children, and {@code /app} only if the
  * rest of it is large too. The list has at most 20 entries.
  *
- * <p>Owned by the reader of the capture.
+ * <p>Owned by the thread that traverses the {@link TreeCapture}.
  */
 final class SubtreeSizes implements TreeCapture.Step {
 
-    private static final int PARTS = 20;
+    private static final int ENTRIES_MAX = 20;
 
     /** Deeper znodes count toward their ancestor at this depth, which bounds the memory. */
     private static final int DEPTH_MAX = 64;
@@ -37,7 +37,7 @@ final class SubtreeSizes implements TreeCapture.Step {
     SubtreeSizes(Znodes znodes, AclTable.Frozen acls, long treeBytes) {
         this.znodes = znodes;
         this.acls = acls;
-        this.entryBytesMin = treeBytes / PARTS + 1;
+        this.entryBytesMin = treeBytes / ENTRIES_MAX + 1;
     }
 
     @Override
@@ -52,7 +52,7 @@ final class SubtreeSizes implements TreeCapture.Step {
         counts[level]++;
     }
 
-    /** A shared ACL counts toward the first znode that has it. */
+    /** Returns the heap usage of one znode. A shared ACL counts toward the first znode that has it. */
     private long footprint(int n) {
         byte[] packed = znodes.packed(n);
         long sum = Znodes.footprint(packed) + (znodes.firstChild(n) == Znodes.NONE ? 0 : Footprint.PARENT_BYTES);

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 
-/** Reads znodes by number, either from the {@link Tree} under the tree lock, or from an {@link Image} without the lock. */
+/**
+ * Read access to znodes, either in the live {@link Tree} under the tree lock, or in a frozen {@link Image} without the lock. Each znode is
+ * identified by a number, which {@link #find} returns. The number of a deleted znode is reused.
+ */
 public abstract sealed class TreeView permits Tree, TreeView.Image {
 
     /** The result of {@link #find} for a znode that does not exist. */
@@ -138,7 +141,7 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
         return znodes.persisted(n);
     }
 
-    /** Writes what {@link #stat} returns. */
+    /** Writes the encoded form of {@link #stat}. */
     public void writeStat(int n, WireOutput out) {
         byte[] packed = znodes.packed(n);
         out.int64(Znode.czxid(packed)).int64(Znode.mzxid(packed));
@@ -196,8 +199,9 @@ public abstract sealed class TreeView permits Tree, TreeView.Image {
     }
 
     /**
-     * The tree at one moment, for a read that takes too long for the tree lock. The path index and the totals of parents are not frozen. So
-     * {@link #find}, {@link #childrenBytes} and {@link #descendants} support only the paths that were given to {@link Tree#captureFor}.
+     * A frozen view of the tree, for a read that would hold the tree lock for too long. The path index and the per-parent totals
+     * (descendants and name bytes) are not frozen. So {@link #find}, {@link #childrenBytes} and {@link #descendants} support only the paths
+     * that were given to {@link Tree#captureFor}.
      *
      * <p>Owned by the thread that captured it, which must close it.
      */

@@ -6,8 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Changes the znodes of a {@link Tree}, and updates all derived state: the index, the ACL table, the owners, the quotas
- * and the totals. Each change is documented at the tree's method of the same name.
+ * Changes the znodes of a {@link Tree}, and updates all derived state: the path index, the ACL table, the znodes of each owner (sessions,
+ * containers and TTL), the quotas, and the totals (size, data size and digest). Each change is documented at the {@link Tree} method of the
+ * same name.
  *
  * <p>Owned by the replica thread. Other threads may read only the totals, under the tree lock.
  */
@@ -35,7 +36,7 @@ final class TreeWriter {
     private int lastParent = Znodes.NONE;
 
     /** The first {@link #lastParentLength} bytes are the path of {@link #lastParent}. */
-    private byte[] lastParentIn = NO_DATA;
+    private byte[] lastParentPath = NO_DATA;
 
     private int lastParentLength;
 
@@ -79,9 +80,9 @@ final class TreeWriter {
         } else if (slash == 0) {
             return Znodes.ROOT;
         }
-        if (lastParent == Znodes.NONE || !Arrays.equals(path, 0, slash, lastParentIn, 0, lastParentLength)) {
+        if (lastParent == Znodes.NONE || !Arrays.equals(path, 0, slash, lastParentPath, 0, lastParentLength)) {
             lastParent = index.find(index.hash(path, 0, slash), path, slash);
-            lastParentIn = path;
+            lastParentPath = path;
             lastParentLength = slash;
         }
         return lastParent;
@@ -221,9 +222,9 @@ final class TreeWriter {
         if (size > 1) {
             throw new IllegalArgumentException("the root already exists");
         }
-        byte[] bare = znodes.packed(Znodes.ROOT);
-        owned.remove(Znode.owner(bare), Znodes.ROOT);
-        acls.release(Znode.aclId(bare));
+        byte[] emptyRoot = znodes.packed(Znodes.ROOT);
+        owned.remove(Znode.owner(emptyRoot), Znodes.ROOT);
+        acls.release(Znode.aclId(emptyRoot));
         load(data, acl, stat);
         znode.name(NO_DATA, 0, 0);
         znode.leftOut = false;
@@ -231,7 +232,7 @@ final class TreeWriter {
         znode.data(data); // The digest needs the data, and the pzxid of the new root.
         setDigest(Znodes.ROOT, znode.digest(NO_DATA, 0, 0, znodes.cversion(Znodes.ROOT), znodes.pzxid(Znodes.ROOT)));
         owned.add(znode.owner, Znodes.ROOT);
-        dataSize += znode.dataLength - Znode.dataLength(bare);
+        dataSize += znode.dataLength - Znode.dataLength(emptyRoot);
         return Znodes.ROOT;
     }
 
@@ -246,7 +247,7 @@ final class TreeWriter {
         dataSize += bytes;
     }
 
-    /** Adds the znode in {@link #znode} under this parent. The caller has set all fields except the name. */
+    /** Adds {@link #znode} to the tree as a child of this parent. The caller has set all fields except the name. */
     private int add(int parent, byte[] path, int slash, long hash) {
         znode.name(path, slash + 1, path.length - slash - 1);
         znode.leftOut = NodeDigest.isLeftOut(path);

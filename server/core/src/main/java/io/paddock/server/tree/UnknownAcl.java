@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class UnknownAcl {
 
-    /** Allows nothing. An empty list would allow everything. */
+    /** The placeholder, which allows nothing. It has one entry, because an empty ACL would allow everything. */
     public static final List<Acl> LIST = List.of(new Acl(0, new AuthId("digest", "not-in-the-snapshot:")));
 
     private UnknownAcl() {}
@@ -21,7 +21,7 @@ public final class UnknownAcl {
         return findUser(tree, Znodes.ROOT);
     }
 
-    /** Searches only the subtree of the znode {@code top}. */
+    /** Like {@link #findUser(Tree)}, but searches only the subtree of the znode {@code top}. */
     public static Path findUser(Tree tree, int top) {
         int n = tree.acls().contains(LIST) ? top : Znodes.NONE;
         while (n != Znodes.NONE && !tree.acl(n).equals(LIST)) {

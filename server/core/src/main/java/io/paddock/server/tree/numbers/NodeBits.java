@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * A set of znode numbers in ascending order, with one bit for each number. It has no hash table to rebuild, so it can hold every znode of a
- * large tree. {@link java.util.BitSet} is unsuitable, because clearing its highest bit searches all words below that bit.
+ * large tree. {@link java.util.BitSet} is unsuitable, because clearing its highest bit scans all the longs below that bit.
  *
  * <p>Owned by the replica thread.
  */
