@@ -10,12 +10,15 @@ import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.TryRemove;
 
-/** Decides which writes an ensemble still accepts when its disks allow only deletes. */
+/** Decides which writes an ensemble still accepts when its disks are so full that only deletes are allowed. */
 public final class Deletes {
 
     private Deletes() {}
 
-    /** Returns true for a create, setData, setAcl or raiseVersions, and for a multi that contains one or deletes nothing. The request may be null. */
+    /**
+     * Returns true if the request must be refused. This applies to create, setData, setAcl and raiseVersions. It also applies to a multi
+     * that contains one of these operations, or contains no delete. The request may be null.
+     */
     public static boolean excludes(ClientRequest request) {
         if (request instanceof Multi multi) {
             return multi.ops().stream().anyMatch(Deletes::excludes)

@@ -8,14 +8,18 @@ import io.paddock.common.protocol.RemoveRecursive;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reverses the translation of {@link KeeperWrites} on the client's server, so that each operation of a request has exactly one outcome. */
+/**
+ * Builds the results of ClickHouse Keeper's write operations. {@link KeeperWrites} translates one such operation into one or more ZooKeeper
+ * transactions. This class reverses that translation on the server that the client is connected to, so that each operation has exactly one
+ * outcome.
+ */
 public final class KeeperOutcomes {
 
     private KeeperOutcomes() {}
 
     /**
-     * Returns the outcome of a request other than a multi, given only its type. MarshallingError means that the leader did not support the
-     * operation and was sent a substitute request, so it becomes Unimplemented.
+     * Returns the outcome of a request other than a multi, given only its type. If the leader does not support the operation, this server
+     * sends it a request that fails with MarshallingError instead. So that error is reported as Unimplemented.
      */
     public static Outcome ofType(OpCode type, Outcome outcome) {
         if (!type.isKeeperExtension()) {
@@ -28,8 +32,8 @@ public final class KeeperOutcomes {
     }
 
     /**
-     * Returns an outcome with one part per operation of the request. An operation that changed nothing keeps the outcome of its check. The
-     * request may be null.
+     * Returns an outcome with one part per operation of the request. An operation that changed nothing was logged as a check, and gets the
+     * outcome of that check. The request may be null.
      */
     public static Outcome perOperation(ClientRequest request, Txn txn, Outcome outcome) {
         if (!(txn instanceof Txn.Multi elements) || request == null || !request.usesKeeperExtension()) {

@@ -17,17 +17,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Translates ClickHouse Keeper's writes and checks into ZooKeeper's transactions (decision 0034). An operation that changes nothing becomes a check.
- * A recursive delete becomes one delete per znode, with the requested path last. {@link KeeperOutcomes} reverses the translation for the response.
+ * Translates ClickHouse Keeper's writes and checks into ZooKeeper's transactions (decision 0034). An operation that changes nothing becomes
+ * a check. A recursive delete becomes one delete per znode, with the requested path last. {@link KeeperOutcomes} reverses the translation
+ * for the response.
  *
- * <p>A part of {@link Prepare}, whose checks it uses. Owned by the replica thread.
+ * <p>A helper of {@link Prepare}, which provides the session and permission checks. Owned by the replica thread.
  */
 record KeeperWrites(Prepare prepare, ProposedTree proposed) {
 
     /** One transaction may always delete this many znodes. ClickHouse asks for this limit when it drops a queue. */
     private static final int DELETES_ALWAYS_ALLOWED = 10_000;
 
-    /** More deletes are allowed if the tree limit has this many bytes per delete. A delete needs about 700 bytes of heap until it is applied. */
+    /**
+     * More deletes are allowed with a large tree limit: one delete for each multiple of this many bytes. A delete needs about 700 bytes of
+     * heap until it is applied.
+     */
     private static final int TREE_BYTES_PER_DELETE = 2048;
 
     /** The size of a delete in a multi transaction, excluding the path: the type, the element's length and the path's length. */

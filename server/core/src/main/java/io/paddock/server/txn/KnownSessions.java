@@ -8,8 +8,8 @@ public interface KnownSessions {
     boolean isOpen(long id);
 
     /**
-     * Returns true if every server knows the session. Only a global session may own ephemerals, because only its closing is a transaction,
-     * which removes them.
+     * Returns true if every server knows the session. Only a global session may own ephemerals, because the transaction that closes a
+     * session removes them, and closing a local session creates no transaction.
      */
     default boolean isGlobal(long id) {
         return isOpen(id);

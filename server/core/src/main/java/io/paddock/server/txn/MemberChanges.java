@@ -7,7 +7,7 @@ import io.paddock.common.protocol.Reconfig;
 @FunctionalInterface
 public interface MemberChanges {
 
-    /** For a standalone server, which has no membership to change. */
+    /** The implementation for a standalone server, which has no membership to change. */
     MemberChanges NONE = (request, zxid) -> {
         throw new Refusal(ErrorCode.UNIMPLEMENTED);
     };

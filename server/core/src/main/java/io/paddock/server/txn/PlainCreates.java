@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps create2 out of the transaction of a multi (decision 0039). ZooKeeper before 3.7.2 and 3.8.2 stops applying a multi at such an element. A create
- * has the same effect, and the two differ only in the response.
+ * Replaces create2 with create inside a multi (decision 0039). ZooKeeper before 3.7.2 and 3.8.2 stops applying a multi at a create2
+ * element. A create has the same effect, and the two differ only in the response.
  */
 public final class PlainCreates {
 
@@ -30,7 +30,10 @@ public final class PlainCreates {
         return new Multi(ops);
     }
 
-    /** Reverses {@link #of} for the response. The request is the client's, and the outcome has one part for each of its operations. */
+    /**
+     * Reverses {@link #of} for the response. {@code request} is the client's original request, and the outcome has one part for each of its
+     * operations.
+     */
     public static Outcome asRequested(ClientRequest request, Outcome outcome) {
         if (!(request instanceof Multi multi) || outcome.parts() == null || !hasCreate2(multi)) {
             return outcome;

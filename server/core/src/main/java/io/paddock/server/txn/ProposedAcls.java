@@ -18,7 +18,7 @@ final class ProposedAcls {
     private record Use(long lastZxid, long bytes) {}
 
     private final Tree tree;
-    /** Ordered by the last zxid. */
+    /** The ACLs of the pending proposals, ordered by the zxid of their last use. */
     private final Map<List<Acl>, Use> proposed = new LinkedHashMap<>();
     /** The ACLs of the request that is being prepared, with their sizes. */
     private Map<List<Acl>, Long> requested = new LinkedHashMap<>();

@@ -87,7 +87,7 @@ public final class ProposedTree {
 
     /**
      * Returns a copy of an existing znode's data. Refuses the request with BadVersion if a change of the data is not applied yet. The
-     * copied bytes count as {@link #visits}, because the small request does not reflect this work.
+     * copied bytes count as {@link #visits}, because the size of the request does not reflect this work.
      */
     byte[] copyData(Path path, ProposedZnode znode) {
         int node = tree.find(path);
@@ -109,7 +109,7 @@ public final class ProposedTree {
         return visits;
     }
 
-    /** Call after the overlay's entry for this path has changed. */
+    /** Updates {@link #byParent}. Call after the overlay's entry for this path has changed. */
     private void indexByParent(Path path) {
         if (byParent == null || path.isRoot()) {
             return;
@@ -167,8 +167,8 @@ public final class ProposedTree {
         Set<Path> created = createdEphemerals.getOrDefault(session, Set.of());
         for (Path path : tree.ephemeralsOf(session)) {
             ProposedZnode znode = nodes.get(path);
-            boolean stays = znode == null || (znode.exists && znode.owner == session);
-            if (stays && !created.contains(path)) {
+            boolean isStillOwned = znode == null || (znode.exists && znode.owner == session);
+            if (isStillOwned && !created.contains(path)) {
                 paths.add(path);
             }
         }

@@ -17,7 +17,7 @@ final class ProposedZnode {
     /** The zxid of the transaction that produced this state; 0 if the state was read from the tree. */
     long changedBy;
 
-    /** The key in the overlay; null if the state was read from the tree. */
+    /** The key under which {@link ProposedTree} stores this state; null if the state was read from the tree. */
     Path path;
 
     boolean exists = true;
@@ -34,7 +34,7 @@ final class ProposedZnode {
     int dataLength;
     List<Acl> acl;
 
-    /** The unsigned digest of the znode; meaningless if {@link #leftOut} is true. */
+    /** The unsigned digest of the znode; meaningless if the znode is excluded from the tree's digest ({@link #leftOut}). */
     private int digest;
 
     private boolean leftOut;

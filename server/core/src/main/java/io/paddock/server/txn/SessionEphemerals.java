@@ -54,7 +54,7 @@ final class SessionEphemerals {
     void remove(long session, Path path) {
         Total known = totals.get(session);
         if (known == null) {
-            undo.add(new Undo(session, null)); // A total that this request computes later lacks the path.
+            undo.add(new Undo(session, null)); // An undo must discard any total computed after this removal.
         } else {
             set(session, known.plus(-1, path));
         }
@@ -82,6 +82,7 @@ final class SessionEphemerals {
         undo.clear();
     }
 
+    /** Makes the changes of the current request permanent, so that {@link #undo()} no longer reverts them. */
     void seal() {
         undo.clear();
     }

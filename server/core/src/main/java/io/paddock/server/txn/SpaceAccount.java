@@ -14,9 +14,9 @@ import java.util.List;
  * Decides whether a request fits into the ensemble's {@link Capacity} (decision 0033). The usage is the applied tree plus everything
  * proposed, so pipelined requests cannot overrun the limit. A multi counts by its net growth.
  *
- * <p>Small ephemerals and containers may use a reserve above the limit. All other bytes are <i>lasting</i>: other znodes, ACLs, and the
- * parent records of znodes that are not containers. A request must never turn the reserve into lasting bytes without a check, or a client
- * could consume the reserve repeatedly.
+ * <p>Small ephemerals and containers may use a reserve above the limit. All other bytes are <i>regular</i>: other znodes, ACLs, and the
+ * extra record that a znode gets with its first child (unless it is a container). A request that frees reserve bytes and adds regular bytes
+ * must be checked, even if its net growth is 0. Otherwise a client could repeat such a request, and grow the tree without bound.
  *
  * <p>The caller reports each change of a request, checks {@link #exceededLimit}, and then calls {@link #seal} or {@link #undo}. Owned by
  * the replica thread.
@@ -53,15 +53,15 @@ final class SpaceAccount {
     private final ArrayDeque<Growth> proposed = new ArrayDeque<>();
     /** The net growth from all proposals, excluding ACLs. */
     private long proposedBytes;
-    /** The zxids of the sessions that are proposed and not applied. */
+    /** The zxids of the createSession transactions that are proposed and not yet applied. */
     private final ArrayDeque<Long> proposedSessions = new ArrayDeque<>();
 
     // The request that is being prepared.
     private long requestBytes;
     /** The part of {@link #requestBytes} that new ACLs account for. */
     private long requestAclBytes;
-    /** The lasting part of {@link #requestBytes}, as defined in the class comment. */
-    private long requestLastingBytes;
+    /** The regular part of {@link #requestBytes}, as defined in the class comment. */
+    private long requestRegularBytes;
 
     private Reserve reserve = Reserve.ALL;
     private Path firstGrown;
@@ -76,15 +76,15 @@ final class SpaceAccount {
         long parentBytes = parent.children == 0 && parent.cversion == 0 ? Footprint.PARENT_BYTES : 0;
         long quotaBytes = Footprint.ofQuota(path);
         long bytes = footprint(path, node) + parentBytes + quotaBytes + addAcl(node.acl);
-        requestLastingBytes += lasting(node, footprint(path, node))
+        requestRegularBytes += regularBytes(node, footprint(path, node))
                 + (EphemeralOwner.isContainer(parent.owner) ? 0 : parentBytes)
                 + quotaBytes;
         boolean isWithinSessionLimit =
                 EphemeralOwner.isSession(node.owner) && sessionEphemerals <= RESERVE_EPHEMERALS_PER_SESSION;
-        Reserve ofKind = isWithinSessionLimit
+        Reserve allowedReserve = isWithinSessionLimit
                 ? Reserve.ALL
                 : EphemeralOwner.isContainer(node.owner) ? Reserve.HALF : Reserve.NONE;
-        add(path, bytes, bytes <= SMALL_BYTES ? ofKind : Reserve.NONE);
+        add(path, bytes, bytes <= SMALL_BYTES ? allowedReserve : Reserve.NONE);
     }
 
     /** @param sessionEphemerals as for {@link #onCreate} */
@@ -94,7 +94,7 @@ final class SpaceAccount {
         boolean mayUseReserve = EphemeralOwner.isSession(after.owner)
                 && sessionEphemerals <= RESERVE_EPHEMERALS_PER_SESSION
                 && bytes <= SMALL_BYTES;
-        requestLastingBytes += lasting(after, bytes) - lasting(before, freed);
+        requestRegularBytes += regularBytes(after, bytes) - regularBytes(before, freed);
         add(path, bytes - freed, mayUseReserve ? Reserve.ALL : Reserve.NONE);
     }
 
@@ -105,7 +105,7 @@ final class SpaceAccount {
 
     void onDelete(Path path, ProposedZnode node) {
         long freed = freedBytes(path, node);
-        requestLastingBytes -= lasting(node, freed);
+        requestRegularBytes -= regularBytes(node, freed);
         requestBytes -= freed;
     }
 
@@ -113,22 +113,25 @@ final class SpaceAccount {
         return Footprint.ofZnode(path, node.dataLength, node.owner != 0);
     }
 
-    /** An earlier proposal may make the servers overwrite a quota's stats, so the data of that znode counts as free only when the change is applied. */
+    /**
+     * Returns the bytes that deleting or overwriting the znode frees. The data of a quota's stats znode is not included, because the
+     * servers may overwrite that data before the change is applied.
+     */
     private static long freedBytes(Path path, ProposedZnode node) {
         return Footprint.ofZnode(path, Footprint.isQuotaStats(path) ? 0 : node.dataLength, node.owner != 0);
     }
 
-    /** Returns the znode's bytes, or 0 if they may have come from the reserve. */
-    private static long lasting(ProposedZnode node, long bytes) {
-        boolean isOfReserveKind = EphemeralOwner.isSession(node.owner) || EphemeralOwner.isContainer(node.owner);
-        return isOfReserveKind && bytes <= SMALL_BYTES ? 0 : bytes;
+    /** Returns the given size if it counts as regular bytes, or 0 if the znode may be using the reserve. */
+    private static long regularBytes(ProposedZnode node, long bytes) {
+        boolean isEphemeralOrContainer = EphemeralOwner.isSession(node.owner) || EphemeralOwner.isContainer(node.owner);
+        return isEphemeralOrContainer && bytes <= SMALL_BYTES ? 0 : bytes;
     }
 
     /** Returns the ACL's size if it is new, and otherwise 0. */
     private long addAcl(List<Acl> acl) {
         long bytes = acls.add(acl);
         requestAclBytes += bytes;
-        requestLastingBytes += bytes;
+        requestRegularBytes += bytes;
         return bytes;
     }
 
@@ -147,7 +150,7 @@ final class SpaceAccount {
 
     /** Returns the limit that the request's changes exceed, or null if they fit. */
     SpaceRefusal.Limit exceededLimit(Capacity capacity) {
-        if (requestBytes <= 0 && requestLastingBytes <= 0) {
+        if (requestBytes <= 0 && requestRegularBytes <= 0) {
             return null;
         } else if (reserve == Reserve.NONE && capacity.disk() != DiskLevel.NORMAL) {
             return SpaceRefusal.Limit.DISK;
@@ -159,8 +162,8 @@ final class SpaceAccount {
     }
 
     /**
-     * Returns true if small znodes may exceed their share. Distributed locks must still work if sessions have used up the reserve, or if
-     * the tree exceeds the reserve because the limit was lowered.
+     * Returns true if a small ephemeral or container is allowed even though the reserve appears to be used up. Distributed locks must still
+     * work if sessions have used up the reserve, or if the tree exceeds the reserve because the limit was lowered.
      */
     private boolean mayExceedShare(Capacity capacity) {
         long sessions = tree.sessions().size();
@@ -169,9 +172,9 @@ final class SpaceAccount {
             return true;
         }
         // Clients cannot grow a tree beyond the reserve, so the limit was lowered. Only the number of small znodes
-        // limits the growth now, so the request must not add lasting bytes.
+        // limits the growth now, so the request must not add regular bytes.
         long appliedExcessBytes = tree.heapBytes() - sessionShare(sessions, capacity) - capacity.treeBytes();
-        return appliedExcessBytes > capacity.reserveBytes() && requestLastingBytes <= 0;
+        return appliedExcessBytes > capacity.reserveBytes() && requestRegularBytes <= 0;
     }
 
     private static long sessionShare(long sessions, Capacity capacity) {
@@ -216,7 +219,7 @@ final class SpaceAccount {
         acls.undo();
         requestBytes = 0;
         requestAclBytes = 0;
-        requestLastingBytes = 0;
+        requestRegularBytes = 0;
         reserve = Reserve.ALL;
         firstGrown = null;
     }

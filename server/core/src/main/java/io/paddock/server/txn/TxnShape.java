@@ -16,8 +16,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Compares a transaction with a request by operations and paths. Two connections of one session can use the same xid, and under a leader without
- * session markers only the content can tell their transactions apart.
+ * Checks whether a transaction could have resulted from a request, by comparing their operations and paths.
+ *
+ * <p>The session ID and the xid do not always identify a request, because two connections of one session can use the same xid. A Paddock
+ * leader normally separates them with a session marker, a transaction that it commits for each reconnect. If the leader writes no markers,
+ * as with ZooKeeper, only the content distinguishes the transactions of the two connections.
  */
 public final class TxnShape {
 
@@ -33,7 +36,7 @@ public final class TxnShape {
         }
         if (request instanceof RaiseVersions) {
             return txn instanceof Txn.Multi multi
-                    && multi.parts().stream().allMatch(element -> raises(request.path(), element));
+                    && multi.parts().stream().allMatch(element -> isPartOfRaiseVersions(request.path(), element));
         }
         if (!(request instanceof Multi) && !(txn instanceof Txn.Multi)) { // Fast path for most writes.
             return request.path() != null && fitsElement(request, txn);
@@ -55,7 +58,7 @@ public final class TxnShape {
         return at == elements.size();
     }
 
-    private static boolean raises(Path path, Txn element) {
+    private static boolean isPartOfRaiseVersions(Path path, Txn element) {
         return (element instanceof Txn.Check check && path.equals(check.path()))
                 || (element instanceof Txn.SetData set && path.equals(set.path()))
                 || (element instanceof Txn.Create create

@@ -17,7 +17,7 @@ import java.util.List;
  * Translates {@link RaiseVersions} into a multi of ZooKeeper's transactions, which carry absolute version numbers. The client needs ADMIN,
  * and the permissions that it would need to reach the same versions with ordinary writes.
  *
- * <p>A part of {@link Prepare}, whose checks it uses. Owned by the replica thread.
+ * <p>A helper of {@link Prepare}, which provides the session and permission checks. Owned by the replica thread.
  */
 record VersionRaiser(Prepare prepare, ProposedTree proposed) {
 
@@ -45,7 +45,10 @@ record VersionRaiser(Prepare prepare, ProposedTree proposed) {
         return new Txn.Multi(elements.isEmpty() ? List.of(new Txn.Check(path, 0)) : List.copyOf(elements));
     }
 
-    /** Raises the data version by writing the same data again. Only the tree has the data, so a pending change of the data is a conflict. */
+    /**
+     * Raises the data version by writing the same data again. The data is copied from the applied tree, so the request fails if a change of
+     * the data is proposed but not yet applied.
+     */
     private Txn raiseVersion(Path path, ProposedZnode node, int version, long zxid, long timeMs) {
         prepare.checkPermission(node.acl, Acl.WRITE);
         byte[] data = proposed.copyData(path, node);

@@ -9,11 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The results of the latest tracked writes of all sessions, for clients that have lost the responses (decision 0035). This class sees every
- * transaction that is applied to the tree, so it can also prove that a write was not executed.
+ * Stores the results of the latest tracked writes of all sessions, for clients that have lost the responses (decision 0035). A client marks
+ * a write as tracked by giving it a {@link TrackedXid}. This class sees every transaction that is applied to the tree, so it can also prove
+ * that a write was not executed.
  *
- * <p>That proof needs a complete record. So the class tracks the zxid after which its record is complete, and advances that zxid whenever
- * it drops a result.
+ * <p>That proof holds only if no result is missing. So the class tracks the zxid after which it has all results, and advances that zxid
+ * whenever it drops a result.
  *
  * <p>Changed by the replica thread under the exclusive tree lock. Event loops read it under the shared lock.
  */
@@ -35,12 +36,12 @@ public final class WriteResults {
     public static final long DEFAULT_BYTES = 1 << 20;
 
     /**
-     * One session may use the limit divided by this number, so that a client with a deep pipeline does not evict the results of other
-     * clients.
+     * One session may use at most the memory limit divided by this number, so that a client with a deep pipeline does not evict the results
+     * of other clients.
      */
     private static final int SESSION_SHARE = 8;
 
-    // The heap of these objects, with their map entries and compressed references.
+    // The heap usage of each kind of object, including map entries, with compressed references.
     private static final int SESSION_BYTES = 112;
     private static final int RESULT_BYTES = 120;
     private static final int OUTCOME_BYTES = 48;
@@ -115,7 +116,7 @@ public final class WriteResults {
     private long lastZxid;
     private long distrustedZxid;
 
-    /** Starts an empty record for a tree at that zxid. */
+    /** Creates an instance without results, for a tree at the given zxid. */
     public WriteResults(long bytesMax, long lastZxid) {
         this.bytesMax = bytesMax;
         restart(lastZxid);
@@ -159,7 +160,7 @@ public final class WriteResults {
         }
     }
 
-    /** The estimated heap of the record. */
+    /** Returns the estimated heap usage of the stored results. */
     public long bytes() {
         return bytes;
     }
@@ -171,7 +172,7 @@ public final class WriteResults {
         if (header.type() == OpCode.CLOSE_SESSION) {
             forget(header.sessionId());
         } else if (TrackedXid.isTracked(header.cxid()) && outcome.err() != ErrorCode.SESSION_MOVED.code()) {
-            // SessionMoved is the refusal of a fenced write, which counts as not executed.
+            // A write from an older connection of the session fails with SessionMoved. It counts as not executed.
             boolean original = txn.zxid() > distrustedZxid && Apply.fitted(txn.txn(), outcome);
             add(header.sessionId(), header.cxid(), txn.zxid(), original ? outcome : null);
         }
@@ -275,14 +276,15 @@ public final class WriteResults {
         Session session = evicted.session;
         dropOldest(session);
         if (session.oldest == null) {
-            completeAfterZxid = evicted.zxid; // The session's own mark is about to be removed.
+            completeAfterZxid = evicted.zxid; // The session's own completeAfterZxid is lost with its entry.
             forget(session.id);
         }
     }
 
     /**
-     * Returns the status of a write. The caller must ensure that the session is open, and that a session marker has fenced the write's
-     * connection. Only then is it certain that a missing transaction will never be committed.
+     * Returns the status of a write. The caller must ensure that the session is open, and that the client's reconnect has committed a
+     * session marker. That transaction fences the session's older connections. Only then is it certain that a missing transaction will
+     * never be committed.
      */
     public Report report(long sessionId, GetWriteResult write) {
         Session session = sessions.get(sessionId);
