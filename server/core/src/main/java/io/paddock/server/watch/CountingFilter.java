@@ -3,8 +3,9 @@ package io.paddock.server.watch;
 /**
  * A set of hashes that can return false positives, but no false negatives.
  *
- * <p>One thread owns and changes the set. Another thread may query it. After reading a volatile write of the owner,
- * that thread sees every hash that was added before the write and has not been removed.
+ * <p>One thread owns and changes the set. Another thread may query it. This class has no synchronization, so the owner must publish its
+ * changes with a volatile write. After reading the volatile variable, the other thread sees every hash that was added before the write and
+ * has not been removed.
  */
 public final class CountingFilter {
 

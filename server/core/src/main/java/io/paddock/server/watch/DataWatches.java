@@ -3,7 +3,8 @@ package io.paddock.server.watch;
 import java.util.Map;
 
 /**
- * The data registry of one table at one moment, for a {@link WatchList}. Immutable.
+ * A point-in-time copy of the data, persistent and recursive watches of one {@link WatchTable}, from which a {@link WatchList} is built.
+ * Immutable.
  *
  * @param pathsBySession the paths that each session watches, as path numbers in {@code paths}; must not be modified
  */

@@ -3,8 +3,8 @@ package io.paddock.server.watch;
 import java.util.Arrays;
 
 /**
- * Stores the watched paths that are too long for a page. Each path has a number, which is reused after the path's
- * removal. Owned by its {@link PathText}.
+ * Stores the watched paths that are too long for the shared byte pages of {@link PathText}. Each path has a number, which is reused after
+ * the path's removal. Owned by its {@link PathText}.
  */
 final class LongPaths {
 
@@ -48,7 +48,10 @@ final class LongPaths {
         return heapBytes;
     }
 
-    /** A region of the garbage collector holds only whole arrays, so a long array can waste as much as it uses. */
+    /**
+     * Returns the heap usage of a path. A long path counts twice, because a G1 region holds only whole arrays, so a long array can waste as
+     * much space as it uses.
+     */
     static long heapBytesOf(int pathBytes) {
         return pathBytes > 32 << 10 ? 2L * pathBytes : pathBytes;
     }

@@ -32,8 +32,9 @@ final class PackedPaths {
         return new String(bytes, starts[index], starts[index + 1] - starts[index], StandardCharsets.UTF_8);
     }
 
-    int compare(int one, int other) {
-        return Arrays.compareUnsigned(bytes, starts[one], starts[one + 1], bytes, starts[other], starts[other + 1]);
+    int compare(int first, int second) {
+        return Arrays.compareUnsigned(
+                bytes, starts[first], starts[first + 1], bytes, starts[second], starts[second + 1]);
     }
 
     /** Returns all indexes, sorted by their paths. The sort is hand-written because the JDK cannot sort an int array with a comparator. */

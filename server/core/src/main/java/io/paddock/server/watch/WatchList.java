@@ -20,7 +20,10 @@ public final class WatchList {
     /** The bytes per path for the int arrays used during sorting, excluding the path's text. */
     private static final int PATH_BYTES = 6 * Integer.BYTES;
 
-    /** The bytes per watch: one int each in its table's capture, in this list, and in {@link #byPath}. */
+    /**
+     * The bytes per watch. Each watch takes one int in three places: in {@link DataWatches}, in this list, and in the result of
+     * {@link #byPath}.
+     */
     private static final int WATCH_BYTES = 3 * Integer.BYTES;
 
     private static final int ARRAY_BYTES_MAX = Integer.MAX_VALUE - 8;
@@ -72,7 +75,7 @@ public final class WatchList {
         return Arrays.copyOf(order, distinct);
     }
 
-    /** @param ranks the rank of each path, for all tables in sequence */
+    /** @param ranks the position of each path in the sorted list, for all tables in sequence */
     private static Map<Long, int[]> bySession(List<DataWatches> tables, int[] ranks) {
         Map<Long, int[]> bySession = new LinkedHashMap<>();
         int index = 0;

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The paths in one table's data registry at one moment. The event loop only copies arrays, and the reader decodes the
- * paths. Immutable.
+ * A point-in-time copy of the paths that have a data, persistent or recursive watch in one {@link WatchTable}. Each path is identified by
+ * its number in that table. The event loop only copies arrays. The thread that reads the copy decodes the paths. Immutable.
  */
 public final class WatchedPaths {
 
     private final BitSet numbers;
-    private final int[] places;
+    private final int[] textPositions;
     private final PathText text;
 
-    WatchedPaths(BitSet numbers, int[] places, PathText text) {
+    WatchedPaths(BitSet numbers, int[] textPositions, PathText text) {
         this.numbers = numbers;
-        this.places = places;
+        this.textPositions = textPositions;
         this.text = text;
     }
 
@@ -27,11 +27,11 @@ public final class WatchedPaths {
      *
      * @param seed the hash seed, which clients must not know
      */
-    public static int distinct(List<WatchedPaths> ofTables, long seed) {
+    public static int distinct(List<WatchedPaths> tables, long seed) {
         PathHash hash = new PathHash(seed);
-        long[] all = new long[ofTables.stream().mapToInt(WatchedPaths::size).sum()];
+        long[] all = new long[tables.stream().mapToInt(WatchedPaths::size).sum()];
         int count = 0;
-        for (WatchedPaths paths : ofTables) {
+        for (WatchedPaths paths : tables) {
             for (int p = paths.next(0); p >= 0; p = paths.next(p + 1)) {
                 byte[] utf8 = paths.utf8(p);
                 all[count++] = hash.wide(utf8, 0, utf8.length);
@@ -49,7 +49,7 @@ public final class WatchedPaths {
 
     /** Returns an exclusive upper bound on the path numbers. */
     int limit() {
-        return places.length;
+        return textPositions.length;
     }
 
     /** Returns the lowest path number in use that is at least {@code number}, or -1 if there is none. */
@@ -61,12 +61,12 @@ public final class WatchedPaths {
     long bytes() {
         long bytes = 0;
         for (int p = next(0); p >= 0; p = next(p + 1)) {
-            bytes += text.length(places[p]);
+            bytes += text.length(textPositions[p]);
         }
         return bytes;
     }
 
     byte[] utf8(int number) {
-        return text.copy(places[number]);
+        return text.copy(textPositions[number]);
     }
 }

@@ -14,7 +14,7 @@ final class WatchersByPath {
 
     private int dataPaths;
 
-    /** How many paths have a watch in the data registry. */
+    /** Returns the number of paths that have a data, persistent or recursive watch. */
     int dataPaths() {
         return dataPaths;
     }
@@ -40,7 +40,7 @@ final class WatchersByPath {
         return false;
     }
 
-    /** The visitor must not change the watchers of this path. */
+    /** Visits the watchers that have this kind of watch on the path. The visitor must not change the watchers of this path. */
     void forEach(int path, WatchKind kind, Links.Visitor visitor) {
         of(kind).forEach(path, visitor);
     }
