@@ -9,7 +9,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Runs console work that blocks on a disk or on other threads, and limits the number of such requests. Owned by the port's event loop. */
+/**
+ * Runs the blocking parts of web console requests on a background thread, and limits the number of such requests. These parts wait for the
+ * disk or for other threads. Owned by the AdminServer's event loop.
+ */
 final class Background {
 
     /** The maximum number of requests in flight. This bounds the queue, the responses in memory, and the connections per server. */
@@ -27,14 +30,14 @@ final class Background {
 
     private int requests;
 
-    /** Starts a request unless too many are in flight. The result completes on the port's event loop. */
-    <T> CompletableFuture<T> limited(Executor port, Supplier<CompletableFuture<T>> request) {
+    /** Starts a request unless too many are in flight. The result completes on the AdminServer's event loop. */
+    <T> CompletableFuture<T> limited(Executor eventLoop, Supplier<CompletableFuture<T>> request) {
         if (requests == REQUESTS_MAX) {
             throw busy();
         }
         CompletableFuture<T> result = request.get();
         requests++;
-        return result.whenCompleteAsync((value, failure) -> requests--, port);
+        return result.whenCompleteAsync((value, failure) -> requests--, eventLoop);
     }
 
     /** Runs one step of a {@linkplain #limited limited} request on the background thread. Any thread may call this method. */
@@ -43,7 +46,7 @@ final class Background {
                 () -> {
                     try {
                         return work.get();
-                    } catch (IllegalStateException unanswered) {
+                    } catch (IllegalStateException timedOut) {
                         throw busy();
                     }
                 },

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the names of a znode's children, one line per page, and sets a child watch. The browser sorts and keeps the names, so the server holds one
- * page at a time. Owned by the port's event loop.
+ * Streams the names of a znode's children to the web console, and sets a child watch. The names are read in pages, and each page becomes
+ * one JSON line. The browser sorts and keeps the names, so the server holds one page at a time. Owned by the AdminServer's event loop.
  */
 final class ChildListing implements LineStream.Source {
 
@@ -24,7 +24,10 @@ final class ChildListing implements LineStream.Source {
         return pager.hasNext();
     }
 
-    /** Only the last page sets the watch, so {@code stale} reports the changes before that page. */
+    /**
+     * Only the request for the last page sets the watch, so the watch misses earlier changes. The field {@code stale} is true if the
+     * children have changed since the first page was read.
+     */
     @Override
     public CompletableFuture<String> next() {
         return pager.next(PAGE_NAMES).thenApply(page -> {

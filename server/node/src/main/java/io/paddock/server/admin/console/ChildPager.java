@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads the children of a znode page by page, in the order of their creation. It returns every child that exists throughout the listing, and may
- * return a child twice if other clients change the znode meanwhile. Owned by the port's event loop.
+ * Reads the children of a znode page by page, in the order of their creation. It returns every child that exists throughout the listing,
+ * and may return a child twice if other clients change the znode meanwhile. Owned by the AdminServer's event loop.
  *
- * <p>Among the children that one multi has created, the cursor is an offset, which a deletion can shift. A page that starts at such an
- * offset therefore requests the previous name again. If the reply starts with a different name, the pager restarts at the first child of
- * that multi.
+ * <p>The cursor is a czxid and an offset. The children created by one multi share a czxid, and the offset is a position among them.
+ * Deleting one of these children shifts the positions. So when the offset is not 0, the pager also requests the last name of the previous
+ * page again. If the reply starts with a different name, the pager restarts at the first child of that multi.
  */
 final class ChildPager {
 
@@ -28,7 +28,7 @@ final class ChildPager {
     /** The name before the cursor; null if the next page needs no check. */
     private String previous;
 
-    /** With {@code watch}, the last page sets a child watch. */
+    /** If {@code watch} is true, the request for the last page sets a child watch. */
     ChildPager(Requests tree, Path path, boolean watch) {
         this.tree = tree;
         this.path = path;
@@ -46,7 +46,7 @@ final class ChildPager {
     /** Reads at most {@code namesMax} names. A page may be empty although more pages follow. */
     CompletableFuture<Page> next(int namesMax) {
         int overlap = previous == null ? 0 : 1;
-        return tree.ask(new GetChildrenPage(path, namesMax + overlap, czxid, offset - overlap, watch))
+        return tree.send(new GetChildrenPage(path, namesMax + overlap, czxid, offset - overlap, watch))
                 .thenApply(reply -> advance((ChildrenPageReply) reply, overlap));
     }
 

@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Handles the requests of the console page. {@code live} is the page's event stream. The other requests query the
- * server, or read or change the tree. Owned by the port's event loop.
+ * Handles the HTTP requests of the web console. The endpoint {@code live} opens a {@link ConsoleSession} for a browser page, and streams
+ * events to that page. The other endpoints query the server, or read or change the tree. Owned by the AdminServer's event loop.
  */
 public final class Console implements WebPages {
 
@@ -55,7 +55,10 @@ public final class Console implements WebPages {
     /** The xid and the type that precede the record of a request. */
     private static final int REQUEST_HEADER_BYTES = 8;
 
-    /** The maximum number of concurrent searches, exports and listings for a delete. This bounds their memory and their load on the server. */
+    /**
+     * The maximum number of concurrent searches, exports and path listings for recursive deletes. This bounds their memory and their load
+     * on the server.
+     */
     private static final int WALKS_MAX = 4;
 
     private final int dataBytesMax;
@@ -122,7 +125,7 @@ public final class Console implements WebPages {
             String path,
             Map<String, List<String>> parameters,
             Channel channel,
-            Executor port) {
+            Executor eventLoop) {
         try {
             originCheck.checkName(request);
             if (!path.startsWith(API_PREFIX)) {
@@ -133,14 +136,14 @@ public final class Console implements WebPages {
             Sender sender = Sender.of(channel, request.headers()).unidentifiedBehindProxy(request.headers(), access);
             if (endpoint.equals("live")) {
                 Credentials credentials = tree.admit(sender, request.headers());
-                return CompletableFuture.completedFuture(sessions.begin(credentials, port).stream());
+                return CompletableFuture.completedFuture(sessions.begin(credentials, eventLoop).stream());
             }
             return reply(request, sender, endpoint, new Parameters(parameters), channel)
-                    .exceptionally(Console::refused);
+                    .exceptionally(Console::errorResponse);
         } catch (Refusal refusal) {
-            return CompletableFuture.completedFuture(refused(refusal));
+            return CompletableFuture.completedFuture(errorResponse(refusal));
         } catch (IllegalStateException busy) {
-            return CompletableFuture.completedFuture(refused(Background.busy()));
+            return CompletableFuture.completedFuture(errorResponse(Background.busy()));
         }
     }
 
@@ -150,7 +153,7 @@ public final class Console implements WebPages {
         } else if (path.equals(ROOT)) {
             return new BytesResponse(HttpResponseStatus.PERMANENT_REDIRECT, Map.of("location", START), new byte[0]);
         }
-        BytesResponse file = files.answer(request, path.substring(START.length()));
+        BytesResponse file = files.respond(request, path.substring(START.length()));
         if (file == null) {
             throw new Refusal(HttpResponseStatus.NOT_FOUND, "NO_FILE", "The console has no such file.");
         }
@@ -234,13 +237,17 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> change(
-            ConsoleSession session, FullHttpRequest request, String endpoint, Parameters parameters, Executor port) {
+            ConsoleSession session,
+            FullHttpRequest request,
+            String endpoint,
+            Parameters parameters,
+            Executor eventLoop) {
         byte[] body = ByteBufUtil.getBytes(request.content());
         int bytesMax = endpoint.equals("import") || endpoint.equals("raise") ? importBytesMax : dataBytesMax;
         if (body.length > bytesMax) {
             throw Refusal.tooLarge("Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).");
         } else if (endpoint.equals("login")) {
-            return login.run(session, parameters.text("scheme", "digest"), body, port);
+            return login.run(session, parameters.text("scheme", "digest"), body, eventLoop);
         } else if (!session.isLoggedIn()) {
             throw new Refusal(HttpResponseStatus.UNAUTHORIZED, "LOGIN", "Log in before you change something.");
         }
@@ -283,7 +290,7 @@ public final class Console implements WebPages {
 
     private static ConsoleSession requireSession(ConsoleSession session) {
         if (session == null) {
-            throw Refusal.ended("This page has no session with the server.");
+            throw Refusal.sessionClosed("This page has no session with the server.");
         }
         return session;
     }
@@ -297,7 +304,7 @@ public final class Console implements WebPages {
         throw Refusal.bad("\"" + name + "\" is not a create mode that the console supports.");
     }
 
-    /** The page's script chooses the file name, so no header contains the name of the znode. */
+    /** The console's JavaScript chooses the file name, so no header contains the name of the znode. */
     private static AdminHttpResponse attachment(byte[] data) {
         Map<String, String> headers = PageFiles.uncached("application/octet-stream");
         headers.put("content-disposition", "attachment");
@@ -315,7 +322,7 @@ public final class Console implements WebPages {
                 JsonText.compact(fields).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static AdminHttpResponse refused(Throwable failure) {
+    private static AdminHttpResponse errorResponse(Throwable failure) {
         Refusal refusal = Refusal.causeOf(failure);
         return json(refusal.status(), refusal.fields());
     }

@@ -35,8 +35,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * An open console page, with its client session and its event stream. When either one closes, the other is closed too.
- * Owned by the port's event loop.
+ * The server-side state of one open page of the web console. It consists of a ZooKeeper client session and of the {@link EventStream} to
+ * the browser. When either one closes, the other is closed too. Owned by the AdminServer's event loop.
  */
 final class ConsoleSession implements TreeClient.Listener {
 
@@ -46,43 +46,52 @@ final class ConsoleSession implements TreeClient.Listener {
     private final String token;
     private final TreeClient tree;
     private final EventStream stream;
-    private final Consumer<ConsoleSession> onEnd;
+    private final Consumer<ConsoleSession> closeListener;
     private final Credentials credentials;
     private final LongSupplier nanos;
     private long lastActivityNanos;
 
-    /** The identities from a certificate or a login. A digest identity has only its user name. */
+    /** The identities that the session got from a client certificate or by authenticating. A digest identity has only its user name. */
     private List<AuthId> identities;
 
-    /** The {@code user:password} of the last digest login, or null. Used for requests to other servers, and discarded with this object. */
+    /**
+     * The {@code user:password} of the last digest authentication, or null. Used for requests to other servers, and discarded with this
+     * object.
+     */
     private byte[] password;
 
-    /** Set by a digest login without a colon. The server uses its whole text as the user name, and that text may be a password. */
+    /**
+     * True if the user has sent digest credentials without a colon. The server uses their whole text as the user name, and that text may be
+     * a password.
+     */
     private boolean hidesUserNames;
 
-    /** @param onEnd called once, after the page's event stream has closed and the session has been told to close */
+    /** @param closeListener called once, after the page's event stream has closed and the request to close the session has been sent */
     ConsoleSession(
             String token,
             InProcessConnector connector,
             Credentials credentials,
-            Executor port,
+            Executor eventLoop,
             LongSupplier nanos,
-            Consumer<ConsoleSession> onEnd) {
+            Consumer<ConsoleSession> closeListener) {
         this.token = token;
         this.credentials = credentials;
         this.identities = credentials.identities();
         this.nanos = nanos;
         this.lastActivityNanos = nanos.getAsLong();
-        this.onEnd = onEnd;
+        this.closeListener = closeListener;
         this.stream = new EventStream(this::onPageClosed);
-        this.tree = new TreeClient(connector, credentials, port, this);
+        this.tree = new TreeClient(connector, credentials, eventLoop, this);
     }
 
-    /** Returns a sender whose requests count as activity, so that a long export in a hidden tab keeps its session. */
+    /**
+     * Returns an interface for sending requests in this session. Each request resets the idle time, so that the session is not closed
+     * during a long export in a hidden browser tab.
+     */
     Requests requests() {
         return request -> {
             recordActivity(nanos.getAsLong());
-            return tree.ask(request);
+            return tree.send(request);
         };
     }
 
@@ -121,20 +130,20 @@ final class ConsoleSession implements TreeClient.Listener {
 
     private List<String> identityNames() {
         return identities.stream()
-                .map(one -> one.scheme() + ":"
-                        + (hidesUserNames && one.scheme().equals("digest") ? "(name hidden)" : one.id()))
+                .map(identity -> identity.scheme() + ":"
+                        + (hidesUserNames && identity.scheme().equals("digest") ? "(name hidden)" : identity.id()))
                 .toList();
     }
 
-    void end(String reason) {
+    void close(String reason) {
         stream.sendEvent("end", Map.of("reason", reason));
         tree.close();
-        stream.end();
+        stream.close();
     }
 
     private void onPageClosed() {
         tree.close();
-        onEnd.accept(this);
+        closeListener.accept(this);
     }
 
     @Override
@@ -157,7 +166,7 @@ final class ConsoleSession implements TreeClient.Listener {
     @Override
     public void onEnd(String reason) {
         stream.sendEvent("end", Map.of("reason", reason));
-        stream.end();
+        stream.close();
     }
 
     /** Returns the rows that the tree view shows for these children. */
@@ -166,7 +175,7 @@ final class ConsoleSession implements TreeClient.Listener {
             throw Refusal.tooLarge("A request is limited to " + ROWS_MAX + " rows.");
         }
         return Requests.all(names.stream()
-                        .map(name -> tree.ask(new Exists(parent.child(name), false))
+                        .map(name -> tree.send(new Exists(parent.child(name), false))
                                 .handle((reply, gone) -> NodeFields.row(name, reply == null ? null : stat(reply))))
                         .toList())
                 .thenApply(rows -> Map.of("rows", rows));
@@ -174,7 +183,7 @@ final class ConsoleSession implements TreeClient.Listener {
 
     /** Returns the complete data of a znode, without truncation. */
     CompletableFuture<byte[]> data(Path path) {
-        return tree.ask(new GetData(path, false))
+        return tree.send(new GetData(path, false))
                 .thenApply(reply -> Objects.requireNonNullElse(((ServerReply.DataReply) reply).data(), new byte[0]));
     }
 
@@ -187,9 +196,9 @@ final class ConsoleSession implements TreeClient.Listener {
      * changes.
      */
     CompletableFuture<Map<String, Object>> node(Path path) {
-        CompletableFuture<ServerReply> stat = tree.ask(new Exists(path, true));
-        CompletableFuture<ServerReply> data = tree.ask(new GetData(path, false));
-        CompletableFuture<ServerReply> acl = tree.ask(new GetAcl(path));
+        CompletableFuture<ServerReply> stat = tree.send(new Exists(path, true));
+        CompletableFuture<ServerReply> data = tree.send(new GetData(path, false));
+        CompletableFuture<ServerReply> acl = tree.send(new GetAcl(path));
         return acl.handle((last, refused) -> {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("path", path.toString());
@@ -203,10 +212,10 @@ final class ConsoleSession implements TreeClient.Listener {
     private static void put(
             Map<String, Object> fields,
             String name,
-            CompletableFuture<ServerReply> answer,
-            Function<ServerReply, Object> show) {
+            CompletableFuture<ServerReply> response,
+            Function<ServerReply, Object> format) {
         try {
-            fields.put(name, show.apply(answer.join()));
+            fields.put(name, format.apply(response.join()));
         } catch (CompletionException refused) {
             fields.put(name, null);
             fields.put(name + "Refusal", refused.getCause().getMessage());
@@ -214,7 +223,7 @@ final class ConsoleSession implements TreeClient.Listener {
     }
 
     CompletableFuture<Map<String, Object>> descendants(Path path) {
-        return tree.ask(new GetAllChildrenNumber(path))
+        return tree.send(new GetAllChildrenNumber(path))
                 .thenApply(reply -> Map.of("count", ((ServerReply.CountReply) reply).count()));
     }
 
@@ -237,15 +246,15 @@ final class ConsoleSession implements TreeClient.Listener {
      */
     private CompletableFuture<ServerReply> listFromRoot(Path path) {
         return path.isRoot()
-                ? tree.ask(new GetAllChildrenNumber(path))
-                : listFromRoot(path.parent()).thenCompose(allowed -> tree.ask(new GetAllChildrenNumber(path)));
+                ? tree.send(new GetAllChildrenNumber(path))
+                : listFromRoot(path.parent()).thenCompose(allowed -> tree.send(new GetAllChildrenNumber(path)));
     }
 
     /** Authenticates the session, as any client would. Returns the session's identities. */
     CompletableFuture<List<String>> logIn(String scheme, byte[] credential) {
         hidesUserNames |= scheme.equals("digest") && !new String(credential, StandardCharsets.ISO_8859_1).contains(":");
-        return tree.ask(new Auth(0, scheme, credential))
-                .thenCompose(accepted -> tree.ask(new WhoAmI()))
+        return tree.send(new Auth(0, scheme, credential))
+                .thenCompose(accepted -> tree.send(new WhoAmI()))
                 .thenApply(reply -> {
                     identities = ((ServerReply.WhoAmIReply) reply)
                             .identities().stream()
@@ -258,21 +267,21 @@ final class ConsoleSession implements TreeClient.Listener {
     }
 
     CompletableFuture<Map<String, Object>> create(Path path, byte[] data, List<Acl> acl, CreateMode mode) {
-        return tree.ask(new Create(mode.operation(), path, data, acl, mode))
+        return tree.send(new Create(mode.operation(), path, data, acl, mode))
                 .thenApply(reply ->
                         Map.of("path", ((ServerReply.Create2Reply) reply).path().toString()));
     }
 
     /** Sends a request whose response is the new stat. */
     CompletableFuture<Map<String, Object>> update(ClientRequest request) {
-        return tree.ask(request).thenApply(reply -> Map.of("stat", NodeFields.stat(stat(reply))));
+        return tree.send(request).thenApply(reply -> Map.of("stat", NodeFields.stat(stat(reply))));
     }
 
     /** Deletes the paths atomically, in the given order. */
     CompletableFuture<Map<String, Object>> delete(List<Path> paths) {
         List<ClientRequest> deletions = new ArrayList<>();
         paths.forEach(path -> deletions.add(new Delete(path, -1)));
-        return tree.ask(new Multi(deletions)).thenApply(reply -> {
+        return tree.send(new Multi(deletions)).thenApply(reply -> {
             for (MultiResult result : ((ServerReply.MultiReply) reply).results()) {
                 if (result.err() != 0) {
                     throw Refusal.of(ErrorCode.of(ErrorCode.reported(result.err())));

@@ -12,7 +12,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The open console pages, by token. Owned by the port's event loop. */
+/**
+ * The sessions of the open web console pages. Each is identified by a random token, which the page sends with every request. Owned by the
+ * AdminServer's event loop.
+ */
 final class ConsoleSessions {
 
     private static final int MAX = 32;
@@ -46,7 +49,7 @@ final class ConsoleSessions {
         return session;
     }
 
-    ConsoleSession begin(Credentials from, Executor port) {
+    ConsoleSession begin(Credentials credentials, Executor eventLoop) {
         if (byToken.size() >= MAX) {
             throw new Refusal(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
@@ -56,16 +59,17 @@ final class ConsoleSessions {
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        ConsoleSession session = new ConsoleSession(token, connector, from, port, nanos, this::onSessionEnded);
+        ConsoleSession session =
+                new ConsoleSession(token, connector, credentials, eventLoop, nanos, this::onSessionClosed);
         byToken.put(token, session);
         if (ticks == null) {
-            ticks = ((EventExecutor) port)
+            ticks = ((EventExecutor) eventLoop)
                     .scheduleAtFixedRate(this::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
         }
         return session;
     }
 
-    private void onSessionEnded(ConsoleSession session) {
+    private void onSessionClosed(ConsoleSession session) {
         byToken.remove(session.token());
         if (byToken.isEmpty() && ticks != null) {
             ticks.cancel(false);
@@ -77,7 +81,7 @@ final class ConsoleSessions {
         long nowNanos = nanos.getAsLong();
         for (ConsoleSession session : List.copyOf(byToken.values())) {
             if (nowNanos - session.lastActivityNanos() > IDLE_NANOS_MAX) {
-                session.end("The session was closed because the page was idle");
+                session.close("The session was closed because the page was idle");
             } else {
                 session.stream().keepOpen();
             }

@@ -8,20 +8,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The credentials that a page's connection has before the user logs in.
+ * The credentials that the HTTP connection of a web console page has before the user logs in.
  *
- * @param certificate the client certificate; null if the session gets no identity from one
+ * @param certificate the client certificate; null if the session gets no identity from a certificate
  * @param identities the identities that the client port would derive from the certificate
  */
 record Credentials(InetSocketAddress address, X509Certificate certificate, List<AuthId> identities) {
 
-    /** Adds the identity that every client has in the {@code ip} scheme. */
+    /** Returns the identities, plus the identity that every client has in the {@code ip} scheme. */
     List<AuthId> withAddress() {
         AuthId ip = new AuthId("ip", address.getAddress().getHostAddress().split("%", -1)[0]);
         return Stream.concat(identities.stream(), Stream.of(ip)).toList();
     }
 
-    /** A token alone must not grant the identity of a certificate. Each request has to come with the same certificate. */
+    /**
+     * True if the request came with this certificate, or if there is none. The session token alone must not grant the certificate's
+     * identity, so each request has to present the certificate again.
+     */
     boolean isPresentedBy(Sender sender) {
         return certificate == null || sender.certificates().indexOf(certificate) == 0;
     }

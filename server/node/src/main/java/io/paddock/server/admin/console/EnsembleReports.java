@@ -36,9 +36,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Builds the views that need data from all servers: activity, sessions, a session's {@link Story}, and a znode's history with its clients.
- * A server that does not respond is listed with the reason, and the other servers are still shown. Owned by the port's event loop, which
- * also completes the results.
+ * Builds the web console's views that need data from all servers. These are the request activity, the list of sessions, the history of one
+ * session ({@link Story}), and the changes of a znode with the clients that made them. A server that does not respond is listed with the
+ * reason, and the other servers are still shown. Owned by the AdminServer's event loop, which also completes the results.
  */
 record EnsembleReports(
         ServerConfig config,
@@ -53,7 +53,7 @@ record EnsembleReports(
 
     private static final int SERIES_MAX = 20;
 
-    /** Adds the responses of the other servers, which the page merges. */
+    /** Returns this server's activity together with the activity of the other servers. The browser merges them. */
     CompletableFuture<Map<String, Object>> activity(Map<String, Object> own, String by, Caller caller) {
         return background.limited(
                 caller.connection().eventLoop(),
@@ -80,7 +80,7 @@ record EnsembleReports(
         return authorized(
                 consoleSession,
                 caller,
-                () -> askAll("sessions?limit=" + limit, caller, ClientLoad::parse, () -> sessions.clients(limit))
+                () -> queryAll("sessions?limit=" + limit, caller, ClientLoad::parse, () -> sessions.clients(limit))
                         .thenApply(replies -> clients(replies, filter.toLowerCase(Locale.ROOT))));
     }
 
@@ -129,7 +129,10 @@ record EnsembleReports(
                 : ServerReport.of(name, reply.value(), reply.askedMs(), reply.answeredMs());
     }
 
-    /** This server's log has all changes, but only the server that a client was connected to knows the client's address and identity. */
+    /**
+     * Returns the changes of a znode, with their clients. This server's transaction log has all changes, but only the server that a client
+     * was connected to knows the client's address and identity.
+     */
     CompletableFuture<Map<String, Object>> history(
             ConsoleSession consoleSession, Parameters parameters, boolean asSeries, Caller caller) {
         return authorized(
@@ -143,7 +146,7 @@ record EnsembleReports(
                                 caller.connection().eventLoop()));
     }
 
-    /** Reads all result pages. Other searches can run between two pages. */
+    /** Groups the deletes on all result pages into {@link DeleteSeries}. Other searches can run between two pages. */
     private CompletableFuture<Map<String, Object>> series(
             Parameters parameters, DeleteSeries series, Set<Object> gaps, Caller caller) {
         Map<String, List<String>> query = new LinkedHashMap<>(parameters.map());
@@ -171,7 +174,7 @@ record EnsembleReports(
             if (failure instanceof HistoryService.Refused refused) {
                 throw new Refusal(HttpResponseStatus.valueOf(refused.status()), "HISTORY", refused.getMessage());
             } else if (search.isCancelled()) {
-                throw Refusal.ended("The page has closed its connection.");
+                throw Refusal.sessionClosed("The page has closed its connection.");
             } else if (failure != null) {
                 throw new CompletionException(failure);
             }
@@ -199,17 +202,17 @@ record EnsembleReports(
 
     private CompletableFuture<List<Reply<Excerpt>>> journals(Set<Long> ids, Caller caller) {
         String list = ids.stream().map(SessionId::text).collect(Collectors.joining(","));
-        return askAll("session_journal?ids=" + list, caller, Excerpt::parse, () -> sessions.excerpt(ids));
+        return queryAll("session_journal?ids=" + list, caller, Excerpt::parse, () -> sessions.excerpt(ids));
     }
 
-    /** Returns the replies of all servers, including this one, by id. The result completes in the background. */
-    private <T> CompletableFuture<List<Reply<T>>> askAll(
+    /** Returns the replies of all servers, including this one, by id. The result completes on the background thread. */
+    private <T> CompletableFuture<List<Reply<T>>> queryAll(
             String command, Caller caller, Function<byte[], T> parser, Supplier<T> own) {
         CompletableFuture<Reply<T>> local = background.call(() -> {
-            long askedMs = System.currentTimeMillis();
+            long requestTimeMs = System.currentTimeMillis();
             try {
-                return new Reply<>(ownId(), own.get(), null, askedMs, System.currentTimeMillis());
-            } catch (IllegalStateException unanswered) {
+                return new Reply<>(ownId(), own.get(), null, requestTimeMs, System.currentTimeMillis());
+            } catch (IllegalStateException timedOut) {
                 return Reply.failed(ownId(), "it is too busy");
             }
         });
@@ -233,7 +236,10 @@ record EnsembleReports(
                 .toList();
     }
 
-    /** Each request is checked, because the root's ACL may have changed since the login. */
+    /**
+     * Runs the report if the user has all permissions on the root. Each request is checked, because the root's ACL may have changed since
+     * the user authenticated.
+     */
     private <T> CompletableFuture<T> authorized(
             ConsoleSession consoleSession, Caller caller, Supplier<CompletableFuture<T>> report) {
         if (!config.admin().snapshotAllowed()) {
@@ -245,9 +251,9 @@ record EnsembleReports(
         }
         List<AuthId> identities = consoleSession.credentials().withAddress();
         byte[] password = consoleSession.password();
-        Executor port = caller.connection().eventLoop();
+        Executor eventLoop = caller.connection().eventLoop();
         return background.limited(
-                port,
+                eventLoop,
                 () -> background
                         .call(() -> permissions.hasAll(identities, password))
                         .thenComposeAsync(
@@ -260,6 +266,6 @@ record EnsembleReports(
                                     }
                                     return report.get();
                                 },
-                                port));
+                                eventLoop));
     }
 }

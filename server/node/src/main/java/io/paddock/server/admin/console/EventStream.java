@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Map;
 
-/** A streaming response of server-sent events, which lasts until either side closes it. Owned by the port's event loop. */
+/** A streaming response of server-sent events, which lasts until either side closes it. Owned by the AdminServer's event loop. */
 final class EventStream implements AdminHttpResponse {
 
     private final Runnable onClosed;
@@ -25,7 +25,7 @@ final class EventStream implements AdminHttpResponse {
     private final ArrayDeque<String> queued = new ArrayDeque<>();
 
     private ChannelHandlerContext context;
-    private boolean ended;
+    private boolean closed;
 
     /** @param onClosed called when the connection has closed */
     EventStream(Runnable onClosed) {
@@ -45,7 +45,7 @@ final class EventStream implements AdminHttpResponse {
         context.writeAndFlush(head);
         queued.forEach(this::write);
         queued.clear();
-        if (ended || bodiless) {
+        if (closed || bodiless) {
             context.close();
         }
         return context.channel().closeFuture().addListener(closed -> onClosed.run());
@@ -78,8 +78,8 @@ final class EventStream implements AdminHttpResponse {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
-    void end() {
-        ended = true;
+    void close() {
+        closed = true;
         if (context != null) {
             context.close();
         }

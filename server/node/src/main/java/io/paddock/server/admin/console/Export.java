@@ -16,19 +16,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Sends the lines of an export file, and a line {@code {"unreadable":path}} for each znode that the ACL hides. The browser sorts the lines and
- * saves the file, so the server never holds all names of a parent. Owned by the port's event loop.
+ * Streams the export file of a subtree to the web console. The stream also has a line {@code {"unreadable":path}} for each znode that the
+ * ACL hides. The browser sorts the lines and saves the file, so the server never holds the names of all children of a znode. Owned by the
+ * AdminServer's event loop.
  */
 final class Export implements LineStream.Source {
 
     /** Batches are small, because the size of an ACL is unknown until it is read, and can reach {@code jute.maxbuffer}. */
     private static final int BATCH_ZNODES = 8;
 
-    /** A chunk ends with the first line that reaches this length. */
-    private static final int PIECE_CHARS = 64 << 10;
+    /** A chunk ends after the line that brings it to this length. */
+    private static final int CHUNK_CHARS = 64 << 10;
 
-    /** Limits the work between two writes. The server detects that the browser has cancelled only when it writes. */
-    private static final int PIECE_BATCHES = 32;
+    /** Limits the work between two writes to the socket. The server detects that the browser has cancelled only when it writes. */
+    private static final int CHUNK_BATCHES = 32;
 
     /** This subtree belongs to the server. As in the shell, an export of the root omits it. */
     private static final Path RESERVED = Path.of("/zookeeper");
@@ -55,24 +56,24 @@ final class Export implements LineStream.Source {
 
     @Override
     public CompletableFuture<String> next() {
-        StringBuilder piece = new StringBuilder(started ? "" : ExportLines.header(root.toString()));
+        StringBuilder chunk = new StringBuilder(started ? "" : ExportLines.header(root.toString()));
         started = true;
-        return fill(piece, PIECE_BATCHES);
+        return fill(chunk, CHUNK_BATCHES);
     }
 
-    private CompletableFuture<String> fill(StringBuilder piece, int batchesLeft) {
-        while (!unsent.isEmpty() && piece.length() < PIECE_CHARS) {
-            piece.append(unsent.remove().get());
+    private CompletableFuture<String> fill(StringBuilder chunk, int batchesLeft) {
+        while (!unsent.isEmpty() && chunk.length() < CHUNK_CHARS) {
+            chunk.append(unsent.remove().get());
         }
-        if (piece.length() >= PIECE_CHARS || batchesLeft == 0 || !walk.hasNext()) {
-            return CompletableFuture.completedFuture(piece.toString());
+        if (chunk.length() >= CHUNK_CHARS || batchesLeft == 0 || !walk.hasNext()) {
+            return CompletableFuture.completedFuture(chunk.toString());
         }
         return walk.next(BATCH_ZNODES)
                 .thenCompose(
                         znodes -> Requests.all(znodes.stream().map(this::read).toList()))
                 .thenCompose(lines -> {
                     unsent.addAll(lines);
-                    return fill(piece, batchesLeft - 1);
+                    return fill(chunk, batchesLeft - 1);
                 });
     }
 
@@ -81,9 +82,9 @@ final class Export implements LineStream.Source {
         if (znode.stat() == null) {
             return CompletableFuture.completedFuture(() -> unreadable(path));
         }
-        CompletableFuture<ServerReply> data = tree.ask(new GetData(path, false));
+        CompletableFuture<ServerReply> data = tree.send(new GetData(path, false));
         CompletableFuture<Supplier<String>> found = data.thenCombine(
-                tree.ask(new GetAcl(path)), (content, acl) -> () -> line(path, (DataReply) content, (AclReply) acl));
+                tree.send(new GetAcl(path)), (content, acl) -> () -> line(path, (DataReply) content, (AclReply) acl));
         return found.exceptionally(failure -> SubtreeWalk.isDenied(failure) ? () -> unreadable(path) : () -> "");
     }
 

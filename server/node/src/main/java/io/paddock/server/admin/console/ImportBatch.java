@@ -23,10 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Imports a batch of znodes by the rules of the shell's {@code import}. Owned by the port's event loop.
+ * Imports a batch of znodes for the web console, by the rules of the {@code import} command of {@code zkCli.sh}. Owned by the AdminServer's
+ * event loop.
  *
- * <p>The browser checks the whole file, and then sends its znodes in batches of {@link Create} records. A line of JSON can be six times as long as
- * its data, but a record always fits into a request.
+ * <p>The browser checks the whole file, and then sends its znodes in batches of {@link Create} records. It does not send the file's lines,
+ * because a line of JSON can be six times as long as the znode's data. A {@link Create} record always fits into a request.
  *
  * <p>A batch does all its reads before its writes, so that the writes share an fsync. The writes keep the order of the file, with parents first.
  */
@@ -34,7 +35,10 @@ final class ImportBatch {
 
     static final int ZNODES_MAX = 128;
 
-    /** The outcome is created, replaced, same or refused. For the first three, the reason is empty or a warning. */
+    /**
+     * The result for one znode. The outcome is "created", "replaced", "same" or "refused". Unless the znode was refused, the reason is
+     * empty or a warning.
+     */
     private record Result(String outcome, String reason) {
 
         static Result refused(String reason) {
@@ -70,8 +74,8 @@ final class ImportBatch {
     }
 
     /**
-     * Starts the remaining steps in order. Waits for each TTL znode, because it may have to be created again without a TTL before its
-     * children.
+     * Starts the remaining steps in order. Waits for the result of each TTL create. If the server does not support TTLs, the znode has to
+     * be created again without a TTL, and that must happen before its children are created.
      */
     private static CompletableFuture<List<Result>> write(
             List<Create> znodes, List<Step> steps, List<CompletableFuture<Result>> started) {
@@ -112,7 +116,7 @@ final class ImportBatch {
     }
 
     private CompletableFuture<Step> plan(Create wanted) {
-        return tree.ask(new Exists(wanted.path(), false))
+        return tree.send(new Exists(wanted.path(), false))
                 .thenCompose(reply -> compare(wanted, (StatReply) reply))
                 .exceptionally(failure -> Refusal.causeOf(failure).is(ErrorCode.NO_NODE)
                         ? () -> create(wanted)
@@ -123,11 +127,11 @@ final class ImportBatch {
     private CompletableFuture<Step> compare(Create wanted, StatReply existing) {
         CompletableFuture<Boolean> sameData =
                 existing.stat().dataLength() == (wanted.data() == null ? 0 : wanted.data().length)
-                        ? tree.ask(new GetData(wanted.path(), false))
+                        ? tree.send(new GetData(wanted.path(), false))
                                 .thenApply(reply -> Arrays.equals(((DataReply) reply).data(), wanted.data()))
                         : CompletableFuture.completedFuture(false);
         CompletableFuture<Boolean> sameAcl = lastAclRead
-                .thenCompose(previous -> tree.ask(new GetAcl(wanted.path())))
+                .thenCompose(previous -> tree.send(new GetAcl(wanted.path())))
                 .thenApply(reply -> ((AclReply) reply).acl().equals(wanted.acl()));
         lastAclRead = sameAcl.exceptionally(failure -> false);
         return sameData.thenCombine(sameAcl, (data, acl) -> () -> update(wanted, existing, data, acl));
@@ -136,7 +140,7 @@ final class ImportBatch {
     private CompletableFuture<Result> create(Create wanted) {
         return isMasked(wanted)
                 ? CompletableFuture.completedFuture(masked())
-                : tree.ask(wanted)
+                : tree.send(wanted)
                         .thenApply(reply -> new Result("created", ""))
                         .exceptionallyCompose(
                                 failure -> Refusal.causeOf(failure).is(ErrorCode.UNIMPLEMENTED)
@@ -145,7 +149,7 @@ final class ImportBatch {
     }
 
     private CompletableFuture<Result> createWithoutTtl(Create wanted) {
-        return tree.ask(new Create(OpCode.CREATE, wanted.path(), wanted.data(), wanted.acl(), CreateMode.PERSISTENT))
+        return tree.send(new Create(OpCode.CREATE, wanted.path(), wanted.data(), wanted.acl(), CreateMode.PERSISTENT))
                 .thenApply(reply ->
                         new Result("created", "It lost its TTL, because the server lacks extendedTypesEnabled=true."));
     }
@@ -161,17 +165,20 @@ final class ImportBatch {
         }
         List<CompletableFuture<ServerReply>> writes = new ArrayList<>();
         if (!sameData) {
-            writes.add(tree.ask(
+            writes.add(tree.send(
                     new SetData(wanted.path(), wanted.data(), existing.stat().version())));
         }
         if (!sameAcl) {
-            writes.add(tree.ask(
+            writes.add(tree.send(
                     new SetAcl(wanted.path(), wanted.acl(), existing.stat().aversion())));
         }
         return Requests.all(writes).thenApply(replies -> new Result("replaced", ""));
     }
 
-    /** True if the ACL has a masked password hash. No client could match such an ACL, so writing it would lock everyone out. */
+    /**
+     * True if the ACL has a password hash that {@code getAcl} has masked as {@code x}. No client could match such an ACL, so writing it
+     * would lock everyone out.
+     */
     private static boolean isMasked(Create znode) {
         return znode.acl().stream()
                 .anyMatch(entry -> "digest".equals(entry.id().scheme())
@@ -184,7 +191,7 @@ final class ImportBatch {
 
     private static Result refused(Throwable failure) {
         Refusal refusal = Refusal.causeOf(failure);
-        if (refusal.isEnd()) {
+        if (refusal.isSessionClosed()) {
             throw refusal;
         }
         return Result.refused(

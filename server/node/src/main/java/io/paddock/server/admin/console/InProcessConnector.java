@@ -5,11 +5,14 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Opens client connections for users who reach the server through a port other than the client port. Implemented by the runtime. Thread-safe. */
+/**
+ * Opens in-process client connections for the web console, whose users do not connect to the client port. Implemented by the runtime.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface InProcessConnector {
 
-    /** Receives the server's frames and the end of the connection. Called by any thread. */
+    /** Receives the server's frames, and is notified when the connection closes. Called by any thread. */
     interface FrameReceiver {
 
         /**

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * A response of JSON lines that is produced while it is sent. The last line is {@code {"end":true}} or an error.
  *
  * <p>The next chunk is produced only after the previous chunk has been written to the socket. A slow browser therefore costs no memory, and
- * a browser cancels the work by closing the connection. Owned by the port's event loop.
+ * a browser cancels the work by closing the connection. Owned by the AdminServer's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the promise that send returns.
 final class LineStream implements AdminHttpResponse {

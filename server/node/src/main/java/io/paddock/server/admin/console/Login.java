@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a password before the page's session is authenticated, because an identity cannot be removed from a session. Owned by the port's
- * event loop.
+ * Handles the login form of the web console. It checks the password before it authenticates the page's session, because an identity cannot
+ * be removed from a session afterwards. Owned by the AdminServer's event loop.
  */
 final class Login {
 
@@ -26,12 +26,13 @@ final class Login {
     }
 
     CompletableFuture<Map<String, Object>> run(
-            ConsoleSession session, String scheme, byte[] credential, Executor port) {
+            ConsoleSession session, String scheme, byte[] credential, Executor eventLoop) {
         if (!scheme.equals("digest")) {
-            return session.logIn(scheme, credential).thenApply(who -> Map.of("who", who, "verified", true));
+            return session.logIn(scheme, credential)
+                    .thenApply(identityNames -> Map.of("who", identityNames, "verified", true));
         }
         return background
-                .limited(port, () -> background.call(() -> permissions.check(credential)))
+                .limited(eventLoop, () -> background.call(() -> permissions.check(credential)))
                 .thenCompose(password -> {
                     if (password == Permissions.Password.WRONG) {
                         failures.warn(
@@ -43,7 +44,8 @@ final class Login {
                                 "Wrong password: it matches no ACL that names this user.");
                     }
                     return session.logIn(scheme, credential)
-                            .thenApply(who -> Map.of("who", who, "verified", password == Permissions.Password.CORRECT));
+                            .thenApply(identityNames ->
+                                    Map.of("who", identityNames, "verified", password == Permissions.Password.CORRECT));
                 });
     }
 }

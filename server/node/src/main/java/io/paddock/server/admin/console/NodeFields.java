@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts a znode to the JSON fields that the page reads. */
+/** Converts a znode to the JSON fields that the web console's page reads. */
 final class NodeFields {
 
     /** The page shows at most this much of a znode's data. */

@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32;
 
-/** Serves a fixed list of static files from the class path to the browser. Owned by the port's event loop. */
+/**
+ * Serves the web console's static files from the class path. Only the files in a fixed list are served. Owned by the AdminServer's event
+ * loop.
+ */
 final class PageFiles {
 
     private static final String SCRIPT = "text/javascript; charset=utf-8";
@@ -54,7 +57,7 @@ final class PageFiles {
     private final Map<String, byte[]> loaded = new HashMap<>();
 
     /** Returns the response for a file, or null if there is no such file. */
-    BytesResponse answer(HttpRequest request, String name) {
+    BytesResponse respond(HttpRequest request, String name) {
         String type = TYPES.get(name);
         if (type == null) {
             return null;

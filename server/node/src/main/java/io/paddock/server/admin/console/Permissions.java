@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Permission checks that the console cannot do as an ordinary client. Implemented by the runtime. Thread-safe. The methods wait for the
+ * Permission checks that the web console cannot do as an ordinary client. Implemented by the runtime. Thread-safe. The methods wait for the
  * replica thread, and throw {@link IllegalStateException} if it is too busy.
  */
 public interface Permissions {
@@ -16,22 +16,22 @@ public interface Permissions {
      */
     enum Password {
         CORRECT,
-        /** The user name appears in ACLs or is the super user's, but always with a different password. */
+        /** The user appears in ACLs or is the super user, but always with a different password. */
         WRONG,
-        /** The user name appears in no ACL, and is not the super user's. */
+        /** The user appears in no ACL, and is not the super user. */
         UNVERIFIED
     }
 
-    /** Checks the {@code user:password} of a digest login. */
+    /** Checks digest credentials of the form {@code user:password}. */
     Password check(byte[] credential);
 
     /**
      * Whether the user has all permissions on the root, as the {@code snapshot} command requires.
      *
-     * @param credential {@code user:password} of a digest login, or null
+     * @param credential digest credentials of the form {@code user:password}, or null
      */
     boolean hasAll(List<AuthId> identities, byte[] credential);
 
-    /** Whether the access policy lets the user see the paths of all clients. This method does not block. */
+    /** Whether the access policy lets the user see the znode paths that other clients use. This method does not block. */
     boolean mayListPaths(InetSocketAddress from, List<AuthId> identities, byte[] credential);
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 
-/** The reason why a console request was refused. The message is for the user. */
+/** Thrown when a web console request is refused or fails. The message is for the user. */
 final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -14,8 +14,8 @@ final class Refusal extends RuntimeException {
     private final transient HttpResponseStatus status;
     private final String code;
 
-    Refusal(HttpResponseStatus status, String code, String sentence) {
-        super(sentence, null, false, false);
+    Refusal(HttpResponseStatus status, String code, String message) {
+        super(message, null, false, false);
         this.status = status;
         this.code = code;
     }
@@ -58,19 +58,19 @@ final class Refusal extends RuntimeException {
         };
     }
 
-    static Refusal ended(String reason) {
+    static Refusal sessionClosed(String reason) {
         return new Refusal(HttpResponseStatus.GONE, "ENDED", reason);
     }
 
-    static Refusal bad(String sentence) {
-        return new Refusal(HttpResponseStatus.BAD_REQUEST, "BAD_REQUEST", sentence);
+    static Refusal bad(String message) {
+        return new Refusal(HttpResponseStatus.BAD_REQUEST, "BAD_REQUEST", message);
     }
 
-    static Refusal tooLarge(String sentence) {
-        return new Refusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "TOO_LARGE", sentence);
+    static Refusal tooLarge(String message) {
+        return new Refusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "TOO_LARGE", message);
     }
 
-    /** Returns the refusal that failed a future. Any other cause is a bug: it is rethrown, and the port logs it. */
+    /** Returns the refusal that failed a future. Any other cause is a bug: it is rethrown, and the AdminServer logs it. */
     static Refusal causeOf(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof Refusal refusal) {
@@ -83,8 +83,8 @@ final class Refusal extends RuntimeException {
         return code.equals(error.toString());
     }
 
-    /** Returns true if the session has ended. */
-    boolean isEnd() {
+    /** Returns true if the request failed because the session has closed. */
+    boolean isSessionClosed() {
         return status.equals(HttpResponseStatus.GONE);
     }
 

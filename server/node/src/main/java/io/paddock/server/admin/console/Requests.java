@@ -5,12 +5,15 @@ import io.paddock.common.protocol.ServerReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends requests in the session of a page, so that the page's identities and limits apply to them. Called on the port's event loop. */
+/**
+ * Sends requests in the client session of a web console page, so that the page's identities and limits apply to them. Called on the
+ * AdminServer's event loop.
+ */
 @FunctionalInterface
 interface Requests {
 
-    /** Sends a request. The port's event loop completes the responses in request order. A failure is a {@link Refusal}. */
-    CompletableFuture<ServerReply> ask(ClientRequest request);
+    /** Sends a request. The AdminServer's event loop completes the responses in request order. A failure is a {@link Refusal}. */
+    CompletableFuture<ServerReply> send(ClientRequest request);
 
     /** Collects the results in order. A result may be null. */
     static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {

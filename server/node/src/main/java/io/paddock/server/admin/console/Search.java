@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Finds the znodes of a subtree whose path or data contains a text, ignoring case. It sends one line per match, and lines with its progress.
- * Owned by the port's event loop.
+ * Finds the znodes of a subtree whose path or data contains a text, ignoring case. It streams one JSON line per match to the web console,
+ * and further lines that report its progress. Owned by the AdminServer's event loop.
  *
- * <p>The text is matched literally. A regular expression could take unbounded time, and this thread also serves health checks.
+ * <p>The text is matched literally. A regular expression could take unbounded time, and the event loop also serves health checks.
  */
 final class Search implements LineStream.Source {
 
@@ -78,7 +78,7 @@ final class Search implements LineStream.Source {
         if (!inData || znode.dataBytes() == 0) {
             return CompletableFuture.completedFuture(match(znode.path(), null));
         }
-        return tree.ask(new GetData(znode.path(), false)).handle((reply, failure) -> {
+        return tree.send(new GetData(znode.path(), false)).handle((reply, failure) -> {
             if (failure == null) {
                 return match(znode.path(), ((DataReply) reply).data());
             }
@@ -87,7 +87,7 @@ final class Search implements LineStream.Source {
         });
     }
 
-    /** Returns the line of a match, or an empty string. */
+    /** Returns the JSON line for a znode that matches, or an empty string if it does not match. */
     private String match(Path znode, byte[] data) {
         String path = znode.toString();
         // A match must overlap the last path segment. Otherwise all descendants of a match would match too.

@@ -24,8 +24,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Raises the data versions and sequence counters of imported znodes. If the server refuses that request, a transaction advances a counter
- * by creating and deleting a child once per step.
+ * Raises the data versions and sequence counters of imported znodes. A znode's sequence counter supplies the number of its next sequential
+ * child.
+ *
+ * <p>{@link #raiseAll} uses Paddock's {@link RaiseVersions} request. If the server refuses that request, the web console calls
+ * {@link #advance} instead. That method increments a counter by creating and deleting a child, once per step.
  */
 final class SequenceCounter {
 
@@ -41,7 +44,7 @@ final class SequenceCounter {
         CompletableFuture<?> advanced = steps > 0
                 ? createAndDelete(tree, parent, steps, requestBytesMax)
                 : CompletableFuture.completedFuture(null);
-        return advanced.thenCompose(done -> tree.ask(new Exists(parent, false)))
+        return advanced.thenCompose(done -> tree.send(new Exists(parent, false)))
                 .thenApply(reply -> Map.of("counter", RaiseVersions.nextSequenceOf(((StatReply) reply).stat())));
     }
 
@@ -66,17 +69,17 @@ final class SequenceCounter {
     }
 
     private static CompletableFuture<String> raise(Requests tree, RaiseVersions wanted) {
-        return tree.ask(new Exists(wanted.path(), false)).thenCompose(reply -> {
+        return tree.send(new Exists(wanted.path(), false)).thenCompose(reply -> {
             Stat stat = ((StatReply) reply).stat();
             boolean tooLow = RaiseVersions.isAbove(wanted.dataVersion(), stat.version())
                     || RaiseVersions.isAbove(wanted.nextSequence(), RaiseVersions.nextSequenceOf(stat));
-            return tooLow ? tree.ask(wanted).thenApply(done -> "") : CompletableFuture.completedFuture("");
+            return tooLow ? tree.send(wanted).thenApply(done -> "") : CompletableFuture.completedFuture("");
         });
     }
 
     private static String reason(Throwable failure) {
         Refusal refusal = Refusal.causeOf(failure);
-        if (refusal.isEnd()) {
+        if (refusal.isSessionClosed()) {
             throw refusal;
         } else if (refusal.is(ErrorCode.UNIMPLEMENTED)) {
             return "The leader runs ZooKeeper or an earlier release.";
@@ -94,7 +97,7 @@ final class SequenceCounter {
             changes.add(new Create(OpCode.CREATE, scratch, null, Acl.OPEN, CreateMode.PERSISTENT));
             changes.add(new Delete(scratch, -1));
         }
-        return tree.ask(new Multi(changes)).thenAccept(reply -> {
+        return tree.send(new Multi(changes)).thenAccept(reply -> {
             for (MultiResult result : ((MultiReply) reply).results()) {
                 if (result.err() != 0) {
                     throw Refusal.of(ErrorCode.of(result.err()));

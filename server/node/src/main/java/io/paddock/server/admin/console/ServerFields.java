@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Converts the state of the server, its ensemble and its clients to the JSON fields that the page reads. Owned by the port's event loop. */
+/**
+ * Converts the state of the server, its ensemble and its clients to the JSON fields that the web console's page reads. Owned by the
+ * AdminServer's event loop.
+ */
 final class ServerFields {
 
     /** Results are cached for this long, so many open pages cost no more than one. */
@@ -115,24 +118,27 @@ final class ServerFields {
         others.refresh();
         for (Peer peer : server.member().members().peers()) {
             MemberStatus status = others.known(peer.sid());
-            MemberStatus own = status != null && status.serves() ? status : null;
+            MemberStatus servingStatus = status != null && status.serves() ? status : null;
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("id", peer.sid());
             fields.put("host", peer.addresses().get(0).host());
             fields.put("voter", peer.voter());
             fields.put("self", peer.sid() == config.serverId());
-            fields.put("role", role(peer, mode, view, own));
-            fields.put("behind", behind(peer, view, own));
+            fields.put("role", role(peer, mode, view, servingStatus));
+            fields.put("behind", transactionsBehind(peer, view, servingStatus));
             PeerFacts facts = status == null ? null : status.facts();
             fields.put("release", status == null ? null : status.release());
             fields.put("drained", facts != null && facts.drained());
-            fields.put("totals", own == null ? null : totals(own));
+            fields.put("totals", servingStatus == null ? null : totals(servingStatus));
             members.add(fields);
         }
         return members;
     }
 
-    /** ZooKeeper and earlier releases report only packet counts and the mean latency since startup, which does not give the current latency. */
+    /**
+     * Returns a server's request totals. ZooKeeper and earlier Paddock releases report only packet counts and the mean latency since
+     * startup, which does not give the current latency.
+     */
     private static Map<String, Object> totals(MemberStatus status) {
         PeerFacts facts = status.facts();
         if (facts == null || facts.release() == null) {
@@ -143,7 +149,10 @@ final class ServerFields {
                 : Map.of("time", status.atMs(), "requests", facts.requests(), "micros", facts.micros());
     }
 
-    /** Returns null if the role is unknown. Only the leader is connected to all servers, and some servers cannot be queried. */
+    /**
+     * Returns a server's role, or null if it is unknown. That can happen because only the leader is connected to all servers, and some
+     * servers cannot be queried.
+     */
     private String role(Peer peer, Mode mode, EnsembleView view, MemberStatus reported) {
         if (peer.sid() == config.serverId()) {
             return mode.text();
@@ -167,7 +176,7 @@ final class ServerFields {
                 .orElse(otherwise);
     }
 
-    private Long behind(Peer peer, EnsembleView view, MemberStatus reported) {
+    private Long transactionsBehind(Peer peer, EnsembleView view, MemberStatus reported) {
         if (view == null) {
             return null;
         } else if (peer.sid() == config.serverId()) {
@@ -203,15 +212,16 @@ final class ServerFields {
                 .filter(connection -> (connection.remoteText() + " " + hex(connection)).contains(filter))
                 .toList();
         List<ConnectionView> shown = matching.subList(0, Math.min(SESSIONS_MAX, matching.size()));
-        Map<Long, ServerView.SessionResources> holdings =
-                server.holdings(shown.stream().map(one -> one.session().id()).toList(), 0);
+        Map<Long, ServerView.SessionResources> resources = server.holdings(
+                shown.stream().map(connection -> connection.session().id()).toList(), 0);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("all", all.size());
         fields.put("matching", matching.size());
         fields.put(
                 "rows",
                 shown.stream()
-                        .map(one -> row(one, holdings.get(one.session().id())))
+                        .map(connection -> row(
+                                connection, resources.get(connection.session().id())))
                         .toList());
         return fields;
     }
@@ -220,7 +230,7 @@ final class ServerFields {
         return "0x" + Long.toHexString(connection.session().id());
     }
 
-    private static Map<String, Object> row(ConnectionView connection, ServerView.SessionResources holdings) {
+    private static Map<String, Object> row(ConnectionView connection, ServerView.SessionResources resources) {
         ConnectionView.Session session = connection.session();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", hex(connection));
@@ -230,21 +240,21 @@ final class ServerFields {
         fields.put("requests", connection.received());
         fields.put("latency", session.latencyMsAvg());
         fields.put("latencyMax", session.latencyMsMax());
-        fields.put("ephemerals", holdings == null ? 0 : holdings.ephemeralCount());
-        fields.put("watches", holdings == null ? 0 : holdings.watchCount());
+        fields.put("ephemerals", resources == null ? 0 : resources.ephemeralCount());
+        fields.put("watches", resources == null ? 0 : resources.watchCount());
         return fields;
     }
 
     /** Returns the ephemeral znodes and watches of one session. */
     Map<String, Object> session(long id) {
-        ServerView.SessionResources holdings =
+        ServerView.SessionResources resources =
                 server.holdings(List.of(id), PATHS_MAX).get(id);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", "0x" + Long.toHexString(id));
-        fields.put("ephemeralCount", holdings.ephemeralCount());
-        fields.put("ephemerals", holdings.ephemerals());
-        fields.put("watchCount", holdings.watchCount());
-        fields.put("watches", holdings.watches());
+        fields.put("ephemeralCount", resources.ephemeralCount());
+        fields.put("ephemerals", resources.ephemerals());
+        fields.put("watchCount", resources.watchCount());
+        fields.put("watches", resources.watches());
         return fields;
     }
 }

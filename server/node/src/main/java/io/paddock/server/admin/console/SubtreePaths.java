@@ -4,7 +4,7 @@ import io.paddock.common.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends all paths of a subtree, parents first, for a recursive delete. Owned by the port's event loop. */
+/** Streams all paths of a subtree to the web console, parents first, for a recursive delete. Owned by the AdminServer's event loop. */
 final class SubtreePaths implements LineStream.Source {
 
     private final SubtreeWalk walk;

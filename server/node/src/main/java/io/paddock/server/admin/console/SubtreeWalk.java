@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Visits a subtree in small batches, parents before their children. Owned by the port's event loop.
+ * Visits a subtree in small batches, parents before their children. Owned by the AdminServer's event loop.
  *
  * <p>The walk sends ordinary read requests, one batch at a time, so ACLs apply and other clients are served in between. It goes depth first and
  * keeps only a cursor for each unfinished parent, so its memory does not grow with the number of children. It skips znodes that are deleted
@@ -26,7 +26,10 @@ final class SubtreeWalk {
     /** Limits the data of a batch, unless one znode has more. */
     private static final int BATCH_DATA_BYTES = 1 << 20;
 
-    /** Each child repeats the path of its parent, so a long path gets smaller pages. */
+    /**
+     * Limits the total path length of one page of children. Each child's path includes the parent's path, so a parent with a long path gets
+     * fewer children per page.
+     */
     private static final int PAGE_PATH_BYTES = 64 << 10;
 
     private static final int PENDING_BYTES_MAX = 8 << 20;
@@ -69,18 +72,18 @@ final class SubtreeWalk {
     /** Returns at most {@code znodesMax} znodes, possibly none. Fails if the root is missing or unreadable. */
     CompletableFuture<List<Znode>> next(int znodesMax) {
         if (!ready.isEmpty()) {
-            return CompletableFuture.completedFuture(take(znodesMax));
+            return CompletableFuture.completedFuture(nextBatch(znodesMax));
         }
         CompletableFuture<List<Znode>> found =
                 started ? readChildren() : read(root).thenApply(List::of);
         started = true;
         return found.thenApply(znodes -> {
             znodes.forEach(this::add);
-            return take(znodesMax);
+            return nextBatch(znodesMax);
         });
     }
 
-    private List<Znode> take(int znodesMax) {
+    private List<Znode> nextBatch(int znodesMax) {
         List<Znode> batch = new ArrayList<>();
         long dataBytes = 0;
         while (!ready.isEmpty() && batch.size() < znodesMax) {
@@ -143,14 +146,14 @@ final class SubtreeWalk {
     }
 
     private CompletableFuture<Znode> read(Path path) {
-        return tree.ask(new Exists(path, false)).thenApply(reply -> new Znode(path, ((StatReply) reply).stat()));
+        return tree.send(new Exists(path, false)).thenApply(reply -> new Znode(path, ((StatReply) reply).stat()));
     }
 
     private static Znode unreadable(Path path, Throwable failure) {
         return isDenied(failure) ? new Znode(path, null) : null;
     }
 
-    /** Returns true if an ACL denied a read, and false if the znode was deleted. Throws any other failure, which ends the walk. */
+    /** Returns true if an ACL denied a read, and false if the znode was deleted. Throws any other failure, which aborts the walk. */
     static boolean isDenied(Throwable failure) {
         Refusal refusal = Refusal.causeOf(failure);
         if (!refusal.is(ErrorCode.NO_AUTH) && !refusal.is(ErrorCode.NO_NODE)) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Applies the client port's authentication requirements to the console: a page sees znodes and their paths only if the client port would
- * serve it. Owned by the port's event loop.
+ * Applies the client port's authentication requirements to the web console. A console page sees znodes and their paths only if the client
+ * port would serve the same user. Owned by the AdminServer's event loop.
  *
  * @param requiredSchemes a client must authenticate with one of these; empty if authentication is optional
  */
@@ -19,7 +19,10 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
 
     private static final List<String> PROXY_HEADERS = List.of("forwarded", "x-forwarded-for", "x-real-ip", "via");
 
-    /** Returns the initial credentials of a new session. Throws a {@link Refusal} if no login in the console could give the session access. */
+    /**
+     * Returns the initial credentials of a new session. Throws a {@link Refusal} if the session could not get access even by authenticating
+     * in the console.
+     */
     Credentials admit(Sender sender, HttpHeaders headers) {
         // The certificate of a proxy does not identify the users behind it.
         List<AuthId> identities =
@@ -32,7 +35,7 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
     }
 
     /**
-     * Throws a {@link Refusal} if this page may not even log in.
+     * Throws a {@link Refusal} if this page may not even try to authenticate.
      *
      * @param session null if the page has no session
      */
@@ -47,8 +50,8 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
     }
 
     /**
-     * Throws a {@link Refusal} if this page has no access now. The server would close a session that sends a request before a
-     * required login.
+     * Throws a {@link Refusal} if this page has no access now. The server would close a session that sends a request before it has
+     * completed the required authentication.
      *
      * @param session null if the page has no session
      */

@@ -20,8 +20,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * One client session with this server. Responses arrive in the order of the requests. Owned by the port's event loop, which also completes
- * the results.
+ * An in-process ZooKeeper client that holds the session of one web console page with this server. Responses arrive in the order of the
+ * requests. Owned by the AdminServer's event loop, which also completes the results.
  */
 final class TreeClient implements Requests {
 
@@ -36,7 +36,8 @@ final class TreeClient implements Requests {
     }
 
     /**
-     * The session timeout. It is short, so that ephemerals and locks disappear soon after this server stops. The server may raise it to its minimum.
+     * The session timeout. It is short, so that ephemerals and locks disappear soon after this server stops. The server may raise it to
+     * {@code minSessionTimeout}.
      */
     private static final int TIMEOUT_MS = 10_000;
 
@@ -47,39 +48,40 @@ final class TreeClient implements Requests {
     private final Consumer<byte[]> connection;
     private int xid;
     private boolean open;
-    private String ended;
+    private String closeReason;
 
     /** Connects and requests a new session. */
-    TreeClient(InProcessConnector connector, Credentials from, Executor port, Listener listener) {
+    TreeClient(InProcessConnector connector, Credentials credentials, Executor eventLoop, Listener listener) {
         this.listener = listener;
-        this.connection = connector.connect(from.address(), from.identities(), new InProcessConnector.FrameReceiver() {
-            @Override
-            public void onFrame(byte[] frame) {
-                runOnPort(() -> handleFrame(new WireInput(frame)));
-            }
+        this.connection = connector.connect(
+                credentials.address(), credentials.identities(), new InProcessConnector.FrameReceiver() {
+                    @Override
+                    public void onFrame(byte[] frame) {
+                        runOnEventLoop(() -> handleFrame(new WireInput(frame)));
+                    }
 
-            @Override
-            public void onEnd(String reason) {
-                runOnPort(() -> end(reason));
-            }
+                    @Override
+                    public void onEnd(String reason) {
+                        runOnEventLoop(() -> onClosed(reason));
+                    }
 
-            private void runOnPort(Runnable task) {
-                try {
-                    port.execute(task);
-                } catch (RejectedExecutionException closed) {
-                    // The port has closed, so no page is left to notify.
-                }
-            }
-        });
+                    private void runOnEventLoop(Runnable task) {
+                        try {
+                            eventLoop.execute(task);
+                        } catch (RejectedExecutionException closed) {
+                            // The AdminServer has stopped, so no page is left to notify.
+                        }
+                    }
+                });
         WireOutput out = new WireOutput();
         new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[SessionPassword.BYTES], true, true).write(out);
         connection.accept(out.toByteArray());
     }
 
     @Override
-    public CompletableFuture<ServerReply> ask(ClientRequest request) {
-        if (ended != null) {
-            return CompletableFuture.failedFuture(Refusal.ended(ended));
+    public CompletableFuture<ServerReply> send(ClientRequest request) {
+        if (closeReason != null) {
+            return CompletableFuture.failedFuture(Refusal.sessionClosed(closeReason));
         }
         WireOutput out = new WireOutput();
         new RequestHeader(++xid, request.op().code()).write(out);
@@ -93,18 +95,18 @@ final class TreeClient implements Requests {
     /** Closes the session, which deletes its ephemeral znodes. */
     @SuppressWarnings("FutureReturnValueIgnored") // The listener is notified when the session has closed.
     void close() {
-        if (ended == null) {
-            ask(new CloseSession());
+        if (closeReason == null) {
+            send(new CloseSession());
         }
     }
 
     private void handleFrame(WireInput in) {
-        if (ended != null) {
+        if (closeReason != null) {
             return;
         } else if (!open) {
             ConnectResponse session = ConnectResponse.read(in);
             if (session.isRefusal()) {
-                end("The server has refused a session");
+                onClosed("The server has refused a session");
                 return;
             }
             open = true;
@@ -124,10 +126,10 @@ final class TreeClient implements Requests {
         }
     }
 
-    private void end(String reason) {
-        if (ended == null) {
-            ended = reason;
-            calls.forEach(call -> call.reply.completeExceptionally(Refusal.ended(reason)));
+    private void onClosed(String reason) {
+        if (closeReason == null) {
+            closeReason = reason;
+            calls.forEach(call -> call.reply.completeExceptionally(Refusal.sessionClosed(reason)));
             calls.clear();
             listener.onEnd(reason);
         }

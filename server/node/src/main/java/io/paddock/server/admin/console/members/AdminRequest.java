@@ -26,7 +26,10 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One GET request to another AdminServer, on its own connection. It uses no proxy and follows no redirect. Owned by the port's event loop. */
+/**
+ * One GET request to another AdminServer, on its own connection. It uses no proxy and follows no redirect. Owned by the event loop of this
+ * server's AdminServer.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the result.
 final class AdminRequest extends SimpleChannelInboundHandler<FullHttpResponse> {
 
@@ -49,9 +52,9 @@ final class AdminRequest extends SimpleChannelInboundHandler<FullHttpResponse> {
     }
 
     /**
-     * Sends the request. The result completes on the port's event loop.
+     * Sends the request. The result completes on the AdminServer's event loop.
      *
-     * @param portChannel a connection of the port; this request uses the same event loop and transport
+     * @param portChannel a connection of this server's AdminServer; this request uses the same event loop and transport
      * @param tls null for plain HTTP
      */
     CompletableFuture<Response> send(InetSocketAddress to, Channel portChannel, ChannelHandler tls) {

@@ -10,7 +10,8 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * One server in the console's {@link io.paddock.server.admin.verdict.Verdict}, with its response.
+ * A server that the web console has queried, together with its response. The responses of all servers are the input for the ensemble's
+ * health {@link io.paddock.server.admin.verdict.Verdict}.
  *
  * @param route null if the server cannot be queried; the outcome is then null too
  * @param failure null if the connection closed normally
@@ -21,13 +22,17 @@ record AskedServer(
 
     /** Sends a four-letter command to one server, and returns the response. */
     interface Exchange {
-        String ask(String command) throws IOException;
+        String query(String command) throws IOException;
     }
 
-    /** @param address the client port, as {@code host:port} */
+    /**
+     * A way to send four-letter commands to a server.
+     *
+     * @param address the client port, as {@code host:port}
+     */
     record Route(String address, Exchange exchange) {}
 
-    static AskedServer unasked(long id, List<String> remarks) {
+    static AskedServer notQueried(long id, List<String> remarks) {
         return new AskedServer(id, null, ServerStatus.NONE, null, null, remarks);
     }
 
@@ -36,9 +41,9 @@ record AskedServer(
     }
 
     /** Sends {@code srvr}. */
-    static AskedServer ask(long id, Route route) {
+    static AskedServer query(long id, Route route) {
         try {
-            String srvr = route.exchange().ask("srvr");
+            String srvr = route.exchange().query("srvr");
             ServerStatus report = StatusParser.srvr(srvr);
             return new AskedServer(id, route, report, Outcome.of(report, srvr), null, List.of());
         } catch (IOException e) {

@@ -11,7 +11,7 @@ public final class Caller {
     private final Channel connection;
     private final String password;
 
-    /** @param password {@code user:password} of a digest login, or null */
+    /** @param password digest credentials of the form {@code user:password}, or null */
     public Caller(Channel connection, byte[] password) {
         this.connection = connection;
         // Netty writes each character of a header as one byte.

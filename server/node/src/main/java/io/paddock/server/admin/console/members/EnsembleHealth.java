@@ -35,8 +35,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Computes the verdict of {@code paddock status} from this server's point of view. Owned by the port's event loop. A dedicated thread runs
- * each {@link Survey}, and only when a page requests the verdict.
+ * Computes the ensemble's health {@link Verdict} for the web console. It is the verdict that {@code paddock status} prints, but based on
+ * queries from this server. Owned by the AdminServer's event loop. A dedicated thread runs each {@link Survey}, and only when a page
+ * requests the verdict.
  */
 public final class EnsembleHealth {
 
@@ -48,7 +49,7 @@ public final class EnsembleHealth {
 
     private final ServerConfig config;
     private final MemberView member;
-    private final FourLetterWords words;
+    private final FourLetterWords fourLetterCommands;
     private final Supplier<InetSocketAddress> clientAddress;
     private final Supplier<SSLContext> tls;
     private final StatusQueries queries = new StatusQueries();
@@ -63,30 +64,30 @@ public final class EnsembleHealth {
     /** The latest survey, or null before the first request. At most one survey is in flight. */
     private CompletableFuture<Map<String, Object>> latest;
 
-    /** When the last survey ended. Written by the survey's thread. */
-    private volatile long endedNanos;
+    /** The time at which the last survey finished. Written by the survey's thread. */
+    private volatile long finishedNanos;
 
     /**
-     * @param words runs four-letter commands on this server, without a connection or a client certificate
+     * @param fourLetterCommands runs four-letter commands on this server, without a connection or a client certificate
      * @param clientAddress supplies the address of a client port of this server, or null while none is open
      * @param tls the TLS context of this server's secure client port; null if it has none
      */
     public EnsembleHealth(
             ServerConfig config,
             MemberView member,
-            FourLetterWords words,
+            FourLetterWords fourLetterCommands,
             Supplier<InetSocketAddress> clientAddress,
             Supplier<SSLContext> tls) {
         this.config = config;
         this.member = member;
-        this.words = words;
+        this.fourLetterCommands = fourLetterCommands;
         this.clientAddress = clientAddress;
         this.tls = tls;
     }
 
     /** Returns the fields for the page. The result completes on any thread. */
     public CompletableFuture<Map<String, Object>> verdict() {
-        if (latest == null || (latest.isDone() && System.nanoTime() - endedNanos > CACHE_NANOS)) {
+        if (latest == null || (latest.isDone() && System.nanoTime() - finishedNanos > CACHE_NANOS)) {
             latest = CompletableFuture.supplyAsync(this::survey, thread);
         }
         return latest;
@@ -95,8 +96,8 @@ public final class EnsembleHealth {
     private Map<String, Object> survey() {
         try {
             Ensemble own = config.ensemble() == null ? null : member.members();
-            List<AskedServer> servers = askAll(own);
-            Ensemble ensemble = own == null ? null : leadersList(servers, own);
+            List<AskedServer> servers = queryAll(own);
+            Ensemble ensemble = own == null ? null : leaderMembership(servers, own);
             if (ensemble != null) {
                 servers = membersOf(ensemble, servers);
             }
@@ -117,12 +118,12 @@ public final class EnsembleHealth {
             Thread.currentThread().interrupt();
             throw new CompletionException(e);
         } finally {
-            endedNanos = System.nanoTime();
+            finishedNanos = System.nanoTime();
         }
     }
 
-    /** Queries this server and the members in its configuration. The ensemble is null on a standalone server. */
-    private List<AskedServer> askAll(Ensemble own) throws InterruptedException {
+    /** Queries this server and the members in its configuration. That configuration, {@code own}, is null on a standalone server. */
+    private List<AskedServer> queryAll(Ensemble own) throws InterruptedException {
         List<Long> ids = new ArrayList<>(List.of(ownId()));
         if (own != null) {
             own.peers().stream().map(Peer::sid).filter(id -> id != ownId()).forEach(ids::add);
@@ -131,15 +132,15 @@ public final class EnsembleHealth {
         return Parallel.map(
                 ids,
                 queries.timeout().multipliedBy(4),
-                id -> queries.ask(id, id == ownId() ? List.of(ownRoute(own)) : routes(own.peer(id), own)),
+                id -> queries.query(id, id == ownId() ? List.of(ownRoute(own)) : routes(own.peer(id), own)),
                 (id, failure) -> AskedServer.failed(id, id == ownId() ? ownRoute(own) : null, failure));
     }
 
     /**
-     * The quorum is defined by the leader's member list. This server's list may differ during a rolling change, or after a missed
-     * reconfiguration.
+     * Returns the leader's member list if it is known, and otherwise this server's list. The quorum is defined by the leader's member list.
+     * This server's list may differ during a rolling change, or after a missed reconfiguration.
      */
-    private static Ensemble leadersList(List<AskedServer> servers, Ensemble own) {
+    private static Ensemble leaderMembership(List<AskedServer> servers, Ensemble own) {
         return servers.stream()
                 .filter(server -> server.report().mode() == Mode.LEADER)
                 .map(server -> server.peer().members())
@@ -148,15 +149,18 @@ public final class EnsembleHealth {
                 .orElse(own);
     }
 
-    /** Keeps a former member that still has a leader, because it may belong to a second ensemble. */
-    private List<AskedServer> membersOf(Ensemble ensemble, List<AskedServer> asked) {
-        List<AskedServer> servers = new ArrayList<>(asked);
+    /**
+     * Returns the servers that the verdict covers. A former member is included if it still has a leader, because it may belong to a second
+     * ensemble.
+     */
+    private List<AskedServer> membersOf(Ensemble ensemble, List<AskedServer> queried) {
+        List<AskedServer> servers = new ArrayList<>(queried);
         servers.removeIf(server -> ensemble.peer(server.id()) == null
                 && server.id() != ownId()
                 && !server.report().hasLeader());
         ensemble.peers().stream()
-                .filter(peer -> asked.stream().noneMatch(server -> server.id() == peer.sid()))
-                .forEach(peer -> servers.add(AskedServer.unasked(peer.sid(), List.of())));
+                .filter(peer -> queried.stream().noneMatch(server -> server.id() == peer.sid()))
+                .forEach(peer -> servers.add(AskedServer.notQueried(peer.sid(), List.of())));
         servers.sort(Comparator.comparingLong(AskedServer::id));
         return servers;
     }
@@ -168,17 +172,17 @@ public final class EnsembleHealth {
     /** Returns the route to this server. It opens no connection; the address is used only in the verdict's advice. */
     private Route ownRoute(Ensemble own) {
         InetSocketAddress bound = clientAddress.get();
-        Peer line = own == null ? null : own.peer(ownId());
-        String host = line == null || line.hasWildcard()
+        Peer self = own == null ? null : own.peer(ownId());
+        String host = self == null || self.hasWildcard()
                 ? "localhost"
-                : line.addresses().get(0).host();
+                : self.addresses().get(0).host();
         String address = bound == null
                 ? host
                 : NetUtil.toSocketAddressString(
                         bound.getAddress().isAnyLocalAddress() ? host : bound.getHostString(), bound.getPort());
         return new Route(address, command -> {
             try {
-                return words.answer(Word.valueOf(command.toUpperCase(Locale.ROOT)), 0);
+                return fourLetterCommands.answer(Word.valueOf(command.toUpperCase(Locale.ROOT)), 0);
             } catch (IllegalStateException busy) {
                 throw new IOException("The server is too busy to report its state.", busy);
             }

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /**
- * Sends one AdminServer command to all other servers at once. The console checks the user's permissions first, and each server checks the request
- * again. Owned by the port's event loop.
+ * Sends one AdminServer command to all other servers at once. The console checks the user's permissions first, and each server checks the
+ * request again. Owned by the AdminServer's event loop.
  *
  * @param commandUrl this server's command URL; the other servers are assumed to use the same URL
  * @param tls the key store and trust store of this server's AdminServer; null if it has no HTTPS
@@ -49,7 +49,7 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
     }
 
     /**
-     * Returns a reply for each other server, within seconds. The result completes on the port's event loop.
+     * Returns a reply for each other server, within seconds. The result completes on the AdminServer's event loop.
      *
      * @param command the command with its URL-encoded parameters
      */
@@ -58,7 +58,7 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
                 .thenComposeAsync(
                         known -> {
                             List<CompletableFuture<Reply<byte[]>>> replies = others.peers().stream()
-                                    .map(peer -> ask(peer, command, caller))
+                                    .map(peer -> query(peer, command, caller))
                                     .toList();
                             return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
                                     .thenApply(all -> replies.stream()
@@ -68,10 +68,10 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
                         caller.connection().eventLoop());
     }
 
-    private CompletableFuture<Reply<byte[]>> ask(Peer peer, String command, Caller caller) {
+    private CompletableFuture<Reply<byte[]>> query(Peer peer, String command, Caller caller) {
         long id = peer.sid();
         MemberStatus status = others.known(id);
-        String problem = whyNot(id, status);
+        String problem = reasonNotToQuery(id, status);
         if (problem != null) {
             return CompletableFuture.completedFuture(Reply.failed(id, problem));
         }
@@ -96,7 +96,7 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
                 });
     }
 
-    private String whyNot(long id, MemberStatus status) {
+    private String reasonNotToQuery(long id, MemberStatus status) {
         if (status == null) {
             return others.isDown(id)
                     ? "it is down or unreachable"

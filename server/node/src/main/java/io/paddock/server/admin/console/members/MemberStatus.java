@@ -20,7 +20,7 @@ public record MemberStatus(
     /**
      * Returns null if the status is not a valid response from a running server.
      *
-     * @param peer the response to {@code peer}; null if it was not sent
+     * @param peer the response to Paddock's four-letter command {@code peer}; null if it was not sent
      */
     static MemberStatus of(InetSocketAddress host, ServerStatus status, String peer, long atMs) {
         PeerFacts facts = peer == null ? null : PeerFacts.parse(peer);

@@ -25,8 +25,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * The status of the other servers, from the commands {@code srvr} and {@code peer}, which need no credentials. Owned by the port's event
- * loop. A dedicated thread sends the commands, and only while a page is open.
+ * The status of the other servers, from the four-letter commands {@code srvr} and {@code peer}. The latter exists only in Paddock. Neither
+ * needs credentials. Owned by the AdminServer's event loop. A dedicated thread sends the commands, and only while a web console page is
+ * open.
  */
 public final class OtherMembers {
 
@@ -52,7 +53,7 @@ public final class OtherMembers {
     /** The latest round of queries. At most one round is in flight. */
     private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
 
-    /** When the last round ended. Written by the query thread. */
+    /** The time at which the last round finished. Written by the query thread. */
     private volatile long lastRoundNanos = System.nanoTime() - RECENT_NANOS;
 
     /** @param tls the TLS context of this server's secure client port; null if it has none */
@@ -65,7 +66,7 @@ public final class OtherMembers {
     /** Queries all other servers again, in the background. */
     public void refresh() {
         if (round.isDone()) {
-            round = CompletableFuture.runAsync(this::askAll, queryThread);
+            round = CompletableFuture.runAsync(this::queryAll, queryThread);
         }
     }
 
@@ -98,12 +99,12 @@ public final class OtherMembers {
                         .toList();
     }
 
-    private void askAll() {
-        peers().forEach(this::ask);
+    private void queryAll() {
+        peers().forEach(this::query);
         lastRoundNanos = System.nanoTime();
     }
 
-    private void ask(Peer peer) {
+    private void query(Peer peer) {
         MemberStatus status = null;
         boolean isDown = false;
         for (StatusPorts.Port port : portsOf(peer)) {
@@ -112,7 +113,7 @@ public final class OtherMembers {
                 socket.connect(port.address(), CONNECT_MS_MAX);
                 isDown = false; // The server is up, even if it rejects this server's certificate.
                 status = statusOf(peer, port, send("srvr", socket, port));
-            } catch (IOException noAnswer) {
+            } catch (IOException noResponse) {
                 continue;
             }
             if (status != null) {
@@ -131,7 +132,7 @@ public final class OtherMembers {
         }
     }
 
-    /** ZooKeeper logs a warning for each command that it does not know, so only Paddock gets {@code peer}. */
+    /** ZooKeeper logs a warning for each command that it does not know, so {@code peer} is sent only to Paddock servers. */
     private MemberStatus statusOf(Peer peer, StatusPorts.Port port, String srvr) throws IOException {
         String facts = null;
         ServerStatus status = StatusParser.srvr(srvr);

@@ -30,8 +30,8 @@ record StatusPorts(ListenConfig listen) {
         }
         addConfigured(ports, host, peer.client(), false);
         addConfigured(ports, host, peer.secureClient(), true);
-        // Servers usually use the same ports. Servers that share a host cannot, so a guess would reach the wrong
-        // server.
+        // Guess that the other server uses the same ports as this server. Servers that share a host must use different
+        // ports, so for them the guess would reach the wrong server.
         if (ensemble.peers().stream().noneMatch(other -> other.sid() != peer.sid() && isOn(other, name))) {
             if (peer.client() == null) {
                 addGuess(ports, host, listen.clientAddress(), false);

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Sends the four-letter commands that the console's verdict is based on. Thread-safe. */
+/** Sends the four-letter commands from which the web console derives the health of the ensemble. Thread-safe. */
 final class StatusQueries implements Survey.Queries<AskedServer> {
 
     /** The same time that {@code paddock status} waits for a first response. */
@@ -22,15 +22,15 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
     }
 
     /**
-     * Returns the first response on these routes. If no route responds, a failure that shows an open port is preferred to a refused
-     * connection.
+     * Tries the routes in order, and returns the first response from a running server. If all routes fail, this method returns one of the
+     * failures. It prefers any other failure to a refused connection, because the other failure may show an open port.
      */
-    AskedServer ask(long id, List<AskedServer.Route> routes) {
-        AskedServer best = AskedServer.unasked(id, List.of());
+    AskedServer query(long id, List<AskedServer.Route> routes) {
+        AskedServer best = AskedServer.notQueried(id, List.of());
         for (AskedServer.Route route : routes) {
-            AskedServer server = AskedServer.ask(id, route);
+            AskedServer server = AskedServer.query(id, route);
             if (server.isRunning()) {
-                return server.report().isPaddock() ? askPeer(server) : server;
+                return server.report().isPaddock() ? queryPeer(server) : server;
             } else if (!best.wasAsked() || (best.outcome() == Outcome.REFUSED && server.outcome() != Outcome.REFUSED)) {
                 best = server;
             }
@@ -39,17 +39,17 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
     }
 
     /**
-     * Sends {@code peer}. An earlier release may just close the connection. Any other failure is reported, because the missing response
-     * could hide a problem.
+     * Sends {@code peer}. An earlier Paddock release may just close the connection. Any other failure is reported, because the missing
+     * response could hide a problem.
      */
-    private static AskedServer askPeer(AskedServer server) {
+    private static AskedServer queryPeer(AskedServer server) {
         try {
             AskedServer complete =
-                    server.withPeer(StatusParser.peer(server.route().exchange().ask("peer")));
+                    server.withPeer(StatusParser.peer(server.route().exchange().query("peer")));
             long stated = complete.peer().id();
             return stated == server.id() || stated == SurveyedServer.UNKNOWN_ID
                     ? complete
-                    : AskedServer.unasked(
+                    : AskedServer.notQueried(
                             server.id(),
                             List.of(MemberComparison.wrongId(server.clientAddress(), server.id(), stated)));
         } catch (IOException e) {
@@ -60,7 +60,7 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
     @Override
     public String askIfAllowed(AskedServer server, String command) {
         try {
-            String response = server.route().exchange().ask(command);
+            String response = server.route().exchange().query(command);
             return StatusParser.isNotAllowed(response) ? "" : response;
         } catch (IOException e) {
             return "";
@@ -72,7 +72,7 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
         return Parallel.map(
                 servers,
                 TIMEOUT.multipliedBy(2),
-                server -> AskedServer.ask(server.id(), server.route()).withPeer(server.peer()),
+                server -> AskedServer.query(server.id(), server.route()).withPeer(server.peer()),
                 (server, failure) -> AskedServer.failed(server.id(), server.route(), failure));
     }
 }

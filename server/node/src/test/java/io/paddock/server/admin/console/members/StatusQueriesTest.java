@@ -30,15 +30,15 @@ class StatusQueriesTest {
         Route untrusted = new Route("zk2:2281", command -> {
             throw new IOException("TLS failed", new SSLException("untrusted"));
         });
-        assertThat(queries.ask(2, List.of(REFUSED, server(2))).isRunning()).isTrue();
-        assertThat(queries.ask(2, List.of(REFUSED, untrusted)).outcome()).isEqualTo(Outcome.TLS_FAILED);
-        assertThat(queries.ask(2, List.of(REFUSED)).outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(queries.ask(2, List.of()).wasAsked()).isFalse();
+        assertThat(queries.query(2, List.of(REFUSED, server(2))).isRunning()).isTrue();
+        assertThat(queries.query(2, List.of(REFUSED, untrusted)).outcome()).isEqualTo(Outcome.TLS_FAILED);
+        assertThat(queries.query(2, List.of(REFUSED)).outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(queries.query(2, List.of()).wasAsked()).isFalse();
     }
 
     @Test
     void anotherServerAtTheAddressDoesNotCount() {
-        AskedServer asked = queries.ask(2, List.of(server(7)));
+        AskedServer asked = queries.query(2, List.of(server(7)));
         assertThat(asked.isRunning()).isFalse();
         assertThat(asked.remarks()).singleElement().asString().contains("leads to a server with the ID 7");
     }
@@ -51,6 +51,6 @@ class StatusQueriesTest {
             }
             return SRVR;
         });
-        assertThat(queries.ask(2, List.of(frozen)).outcome()).isEqualTo(Outcome.SILENT);
+        assertThat(queries.query(2, List.of(frozen)).outcome()).isEqualTo(Outcome.SILENT);
     }
 }
