@@ -4,7 +4,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Iterator;
 
-/** The response to one request. */
+/** The response to one HTTP request or admin command. */
 public interface AdminHttpResponse {
 
     /**
@@ -15,10 +15,16 @@ public interface AdminHttpResponse {
      */
     ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless);
 
-    /** The status and at least one chunk of text. {@code onEnd} must run once, when the text is sent or dropped. */
+    /**
+     * A response in text form, with its HTTP status and at least one chunk of text. {@code onEnd} must run once, when the text is sent or
+     * dropped.
+     */
     record Text(int status, String first, Iterator<String> rest, Runnable onEnd) {}
 
-    /** Returns the response as text. The client port uses this method instead of {@link #send}. */
+    /**
+     * Returns the response as text. For a command that arrived on the client port, {@link ClientPortCommands} calls this method instead of
+     * {@link #send}.
+     */
     default Text text() {
         throw new UnsupportedOperationException("only HTTP can send this response");
     }

@@ -49,7 +49,10 @@ public final class AdminPort {
 
     private static final int CLOSE_MS_MAX = 2_000;
 
-    /** The maximum number of queued reports; further ones are refused as too busy. Reports must leave connections free for health checks. */
+    /**
+     * The maximum number of queued reports; further ones are refused as too busy. A report is a slow command, such as the list of all
+     * watches. Each queued report occupies a connection, and some connections must remain free for health checks.
+     */
     private static final int REPORTS_MAX = OpenConnections.MAX / 2;
 
     /** The maximum number of queued maintenance commands; further ones are refused as too busy. */

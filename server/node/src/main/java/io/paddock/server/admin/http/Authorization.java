@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Access checks for the commands that reveal or replace znodes (operations, section 10.3). A sender that the client port would
- * refuse is refused here too. Owned by the port's event loop.
+ * Access checks for the commands that reveal or replace znodes (operations, section 10.3). A sender that the client port would refuse is
+ * refused here too. Owned by the thread that runs its {@link Routes}.
  */
 public final class Authorization {
 
@@ -29,7 +29,10 @@ public final class Authorization {
     private final ServerConfig config;
     private final DataAccess data;
 
-    /** True on the client port, which has already verified that each sender is a super user. */
+    /**
+     * True if the commands arrive on the client port instead of over HTTP. The client port has already verified that each sender is a super
+     * user.
+     */
     private final boolean onClientPort;
 
     Authorization(ServerConfig config, DataAccess data, boolean onClientPort) {
@@ -39,9 +42,9 @@ public final class Authorization {
     }
 
     /**
-     * Runs a custom authentication provider asynchronously. Call this before the checks below, because a provider may be slow and this
-     * thread must not block on it. The future is already complete unless the request names such a provider's scheme. Its value is null if
-     * the provider is unavailable: see {@link #providerUnavailable}.
+     * Runs a custom authentication provider asynchronously. Call this method before the checks below, because a provider may be slow and
+     * must not block this thread. The returned future is already complete unless the request uses the scheme of a custom provider. The
+     * future's value is null if the provider is unavailable; see {@link #providerUnavailable}.
      */
     CompletableFuture<Sender> askProvider(HttpHeaders headers, Sender sender) {
         CompletableFuture<Sender> unchanged = CompletableFuture.completedFuture(sender);
@@ -72,8 +75,8 @@ public final class Authorization {
     }
 
     /**
-     * Like {@link #refusal}, for the history, session and maintenance commands. While the root has its default ACL, anyone is authorized. Operators then
-     * protect an open port by disabling these commands.
+     * Like {@link #refusal}, for the history, session and maintenance commands. These commands can also be disabled. While the root has its
+     * default ACL, anyone is authorized, so disabling them is how operators protect a reachable port.
      */
     TextResponse refusalOrDisabled(Command command, String name, HttpHeaders headers, Sender sender) {
         AdminConfig admin = config.admin();
@@ -119,7 +122,7 @@ public final class Authorization {
     private boolean isWhitelisted(Command command) {
         List<String> whitelist = config.admin().words();
         return command != Command.ACTIVITY
-                && (whitelist.contains("*") || whitelist.stream().anyMatch(word -> Command.named(word) == command));
+                && (whitelist.contains("*") || whitelist.stream().anyMatch(entry -> Command.named(entry) == command));
     }
 
     private static AccessResult withCredentials(Check<AccessResult> check, HttpHeaders headers, Sender sender) {
@@ -127,10 +130,10 @@ public final class Authorization {
     }
 
     private static <T> T withCredentials(Check<T> check, HttpHeaders headers, Sender sender, T ifMalformed) {
-        String[] words = headers.get(HttpHeaderNames.AUTHORIZATION).split(" ", -1);
+        String[] parts = headers.get(HttpHeaderNames.AUTHORIZATION).split(" ", -1);
         // Netty decodes each byte of a header as one character, so ISO 8859-1 restores the bytes.
-        byte[] credential = words.length == 2 ? words[1].getBytes(StandardCharsets.ISO_8859_1) : new byte[0];
-        return words.length <= 2 ? check.of(words[0], credential, sender) : ifMalformed;
+        byte[] credential = parts.length == 2 ? parts[1].getBytes(StandardCharsets.ISO_8859_1) : new byte[0];
+        return parts.length <= 2 ? check.of(parts[0], credential, sender) : ifMalformed;
     }
 
     private TextResponse refusal(String name, AccessResult result) {

@@ -33,7 +33,7 @@ public final class BytesResponse implements AdminHttpResponse {
         HttpUtil.setKeepAlive(response, keepAlive);
         ChannelFuture sent = context.writeAndFlush(response);
         if (!keepAlive) {
-            LingeringClose.endAfter(sent);
+            LingeringClose.closeAfter(sent);
         }
         return sent;
     }

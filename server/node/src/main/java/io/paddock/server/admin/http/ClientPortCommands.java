@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the admin requests of the client port through the AdminServer's {@link Routes}, whether or not the AdminServer is listening.
- * Thread-safe. Its own threads run the commands and build the response pages, so an event loop only writes them.
+ * Runs the AdminServer commands that a super user sends to the client port as an {@link AdminRequest}. It uses the AdminServer's
+ * {@link Routes}, whether or not the AdminServer is listening. Thread-safe. Its own threads run the commands and build the response pages,
+ * so an event loop only writes them.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every outcome closes the channel.
 public final class ClientPortCommands {
@@ -72,53 +73,53 @@ public final class ClientPortCommands {
                     new CompletableFuture<>());
             return;
         }
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        ended.thenRun(permits::release);
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        finished.thenRun(permits::release);
         HttpMethod method = request.post() ? HttpMethod.POST : HttpMethod.GET;
         CompletableFuture.completedFuture("/" + request.target())
                 .thenComposeAsync(
                         uri -> routes.answer(
                                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, uri), channel, thread),
                         thread)
-                .thenAccept(answer -> send(answer, channel, ended))
+                .thenAccept(response -> send(response, channel, finished))
                 .exceptionally(failure -> {
                     LOG.warn("An admin request from {} failed", channel.remoteAddress(), failure);
                     send(
                             TextResponse.failure(
                                     HttpResponseStatus.INTERNAL_SERVER_ERROR, "", "Internal error; see the server log"),
                             channel,
-                            ended);
+                            finished);
                     return null;
                 });
     }
 
-    private void send(AdminHttpResponse answer, Channel channel, CompletableFuture<Void> ended) {
-        AdminHttpResponse.Text text = answer.text();
-        ended.thenRun(text.onEnd()).thenRun(channel::close);
-        sendPage(text, StandardCharsets.UTF_8.encode(text.first()), channel, ended);
+    private void send(AdminHttpResponse response, Channel channel, CompletableFuture<Void> finished) {
+        AdminHttpResponse.Text text = response.text();
+        finished.thenRun(text.onEnd()).thenRun(channel::close);
+        sendPage(text, StandardCharsets.UTF_8.encode(text.first()), channel, finished);
     }
 
     /** Sends one page. The next page is built only after this one has been written to the socket. */
     private void sendPage(
-            AdminHttpResponse.Text text, ByteBuffer remaining, Channel channel, CompletableFuture<Void> ended) {
-        ByteBuffer piece = remaining.hasRemaining() || !text.rest().hasNext()
+            AdminHttpResponse.Text text, ByteBuffer remaining, Channel channel, CompletableFuture<Void> finished) {
+        ByteBuffer chunk = remaining.hasRemaining() || !text.rest().hasNext()
                 ? remaining
                 : StandardCharsets.UTF_8.encode(text.rest().next());
-        byte[] bytes = new byte[Math.min(piece.remaining(), PAGE_BYTES)];
-        boolean more = piece.get(bytes).hasRemaining() || text.rest().hasNext();
+        byte[] bytes = new byte[Math.min(chunk.remaining(), PAGE_BYTES)];
+        boolean more = chunk.get(bytes).hasRemaining() || text.rest().hasNext();
         Future<?> deadline = channel.eventLoop().schedule(() -> channel.close(), pageMsMax, TimeUnit.MILLISECONDS);
         channel.writeAndFlush(Unpooled.wrappedBuffer(new AdminRequest.Page(text.status(), more, bytes).toFrame()))
                 .addListener(written -> {
                     deadline.cancel(false);
                     if (!written.isSuccess() || !more) {
-                        ended.complete(null);
+                        finished.complete(null);
                         return;
                     }
-                    CompletableFuture.completedFuture(piece)
-                            .thenAcceptAsync(rest -> sendPage(text, rest, channel, ended), thread)
+                    CompletableFuture.completedFuture(chunk)
+                            .thenAcceptAsync(rest -> sendPage(text, rest, channel, finished), thread)
                             .exceptionally(failure -> {
                                 LOG.warn("Sending the response to an admin request failed", failure);
-                                ended.complete(null);
+                                finished.complete(null);
                                 return null;
                             });
                 });

@@ -34,7 +34,7 @@ enum Command {
     WATCHES("wchc"),
     WATCHES_BY_PATH("wchp"),
     ZABSTATE,
-    /** ZooKeeper does not have this command. It is left out of {@link #LISTED}, because programs compare that list with ZooKeeper's. */
+    /** ZooKeeper does not have this command. It is left out of {@link #LISTED}, because programs expect the same list as from ZooKeeper. */
     ACTIVITY("top"),
     // ZooKeeper 3.9 does not have these either.
     ACCESS,
@@ -87,7 +87,7 @@ enum Command {
                 || this == LARGEST_SUBTREES;
     }
 
-    /** Whether the command searches the logs, which needs the same authorization as a snapshot. */
+    /** Whether the command searches the transaction logs. Such a command needs the same authorization as a snapshot. */
     boolean readsHistory() {
         return this == HISTORY || this == HISTORY_EXPORT;
     }
@@ -97,7 +97,7 @@ enum Command {
         return this == DRAIN || this == SHED_CONNECTIONS || this == TRANSFER_LEADERSHIP || this == UNDRAIN;
     }
 
-    /** Whether the command links sessions to identities, which needs the same authorization as a snapshot. */
+    /** Whether the command shows the identities of clients. Such a command needs the same authorization as a snapshot. */
     boolean showsIdentities() {
         return this == SESSION_JOURNAL || this == SESSIONS || this == ACCESS;
     }

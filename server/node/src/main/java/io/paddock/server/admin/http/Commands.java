@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs the commands that only query the server or reset a statistic. Programs parse the responses, so keys, types and
- * order match ZooKeeper's. Thread-safe. A call waits for the threads that own the data.
+ * Runs the commands that only query the server or reset a statistic. Programs parse the responses, so the keys, types and order are the
+ * same as in ZooKeeper. Thread-safe. A call waits for the threads that own the data.
  *
  * @param words the four-letter commands, which report and reset the same values on the client port
  */
@@ -34,7 +34,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
     private static final int DIGEST_VERSION = 2;
 
     /** True if the server can run the command in its current mode. */
-    boolean canAnswer(Command command) {
+    boolean canRun(Command command) {
         return !command.needsServing() || server.mode() != Mode.NOT_SERVING;
     }
 

@@ -33,7 +33,8 @@ public interface DataAccess {
     record WrittenSnapshot(Path file, long zxid) {}
 
     /**
-     * Runs the custom provider of this scheme asynchronously. Without such a provider, the returned future is already complete.
+     * Runs the custom authentication provider of this scheme asynchronously. Without such a provider, the returned future is already
+     * complete.
      *
      * @return the sender to pass to {@link #judge} and {@link #admit}, or null if the provider is unavailable
      */
@@ -53,7 +54,7 @@ public interface DataAccess {
      */
     AccessResult admit(String scheme, byte[] credential, Sender sender);
 
-    /** Decides whether the access policy lets the sender see the paths of all clients. The scheme may be null. */
+    /** Decides whether the access policy lets the sender see the znode paths that other clients use. The scheme may be null. */
     AccessResult judgeListing(String scheme, byte[] credential, Sender sender);
 
     /** Returns the identities that a client port would give the sender for its certificate; empty if there are none. */

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the HTTP requests of one connection, one at a time and in order. Owned by the port's event loop. */
+/** Handles the HTTP requests of one connection, one at a time and in order. Owned by the AdminServer's event loop. */
 final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
@@ -32,9 +32,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private final Routes routes;
     private final ArrayDeque<FullHttpRequest> waiting = new ArrayDeque<>(0);
-    private boolean answering;
+    private boolean responding;
     /** True once the connection's last response is pending or being sent. Later requests are ignored. */
-    private boolean ended;
+    private boolean closing;
 
     private int ignored;
 
@@ -45,56 +45,59 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        if (ended) {
-            // Limit the ignored requests. Each can queue a 100 Continue, and the codec stores each request's method.
+        if (closing) {
+            // Even ignored requests use memory, so limit their number. Each can queue a 100 Continue response, and
+            // Netty's HTTP codec stores the method of each request.
             if (++ignored > WAITING_MAX) {
                 context.close();
             }
             return;
         }
-        context.pipeline().get(RequestDeadline.class).settle();
-        if (!answering) {
-            answer(context, request);
+        context.pipeline().get(RequestDeadline.class).cancel();
+        if (!responding) {
+            respond(context, request);
         } else if (waiting.size() < WAITING_MAX) {
             waiting.add(request.retain());
         } else {
-            ended = true;
+            closing = true;
             context.close();
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The callback handles both success and failure.
-    private void answer(ChannelHandlerContext context, FullHttpRequest request) {
+    private void respond(ChannelHandlerContext context, FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
-            ended = true;
+            closing = true;
             malformed(request.decoderResult().cause()).sendLast(context);
             return;
         } else if (hasUnknownExpectation(request)) {
-            ended = true;
+            closing = true;
             TextResponse.sentence(HttpResponseStatus.EXPECTATION_FAILED, "The header Expect must be 100-continue.")
                     .sendLast(context);
             return;
         }
-        answering = true;
+        responding = true;
         if (routes.isReport(request)) {
-            // Scripts shut down their output right after the request, before the report is ready.
+            // Scripts shut down their side of the socket right after sending the request. The connection must remain
+            // open until the slow command (see Command.isReport) has finished.
             context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         }
         boolean bodiless = request.method().equals(HttpMethod.HEAD);
-        CompletableFuture<AdminHttpResponse> answer = routes.answer(request, context.channel(), context.executor());
-        boolean keepAlive = HttpUtil.isKeepAlive(request) && (answer.isDone() || routes.mayTakeItsTime(request));
-        ended = !keepAlive;
-        answer.whenComplete((ready, failure) -> {
+        CompletableFuture<AdminHttpResponse> response = routes.answer(request, context.channel(), context.executor());
+        boolean keepAlive =
+                HttpUtil.isKeepAlive(request) && (response.isDone() || routes.allowsKeepAliveWhilePending(request));
+        closing = !keepAlive;
+        response.whenComplete((ready, failure) -> {
             if (failure == null) {
                 send(context, ready, keepAlive, bodiless);
             } else {
-                ended = true;
+                closing = true;
                 failed(context, failure);
             }
         });
     }
 
-    /** HTTP/1.0 has no {@code Expect} header. */
+    /** True if the {@code Expect} header has an unsupported value. The header is ignored for HTTP/1.0, which does not define it. */
     static boolean hasUnknownExpectation(HttpMessage request) {
         String expectation = request.headers().get(HttpHeaderNames.EXPECT);
         return expectation != null
@@ -104,7 +107,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        ended = true;
+        closing = true;
         waiting.forEach(FullHttpRequest::release);
         waiting.clear();
         context.fireChannelInactive();
@@ -116,20 +119,20 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                 .sendLast(context);
     }
 
-    private void send(ChannelHandlerContext context, AdminHttpResponse answer, boolean keepAlive, boolean bodiless) {
-        answer.send(context, keepAlive, bodiless).addListener(sent -> {
-            answering = false;
-            ChannelHandlerContext first = context.pipeline().context(RequestDeadline.class);
-            if (!keepAlive || !sent.isSuccess() || first == null || ended) {
+    private void send(ChannelHandlerContext context, AdminHttpResponse response, boolean keepAlive, boolean bodiless) {
+        response.send(context, keepAlive, bodiless).addListener(sent -> {
+            responding = false;
+            ChannelHandlerContext deadlineContext = context.pipeline().context(RequestDeadline.class);
+            if (!keepAlive || !sent.isSuccess() || deadlineContext == null || closing) {
                 return;
             }
             FullHttpRequest next = waiting.poll();
             if (next == null) {
-                awaitNext(first);
+                awaitNext(deadlineContext);
                 return;
             }
             try {
-                answer(context, next);
+                respond(context, next);
             } finally {
                 next.release();
             }
@@ -159,7 +162,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event == RequestDeadline.TOO_SLOW) {
-            ended = true;
+            closing = true;
             TextResponse.sentence(
                             HttpResponseStatus.REQUEST_TIMEOUT, "Timed out reading the request (admin.idleTimeout).")
                     .sendLast(context);
@@ -174,11 +177,11 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (cause instanceof IOException || cause instanceof TimeoutException) {
             LOG.debug("An AdminServer connection was lost: {}", cause.toString());
             context.close();
-        } else if (ended) {
+        } else if (closing) {
             LOG.warn("Closing an AdminServer connection after an error", cause); // The last response may be half sent.
             context.close();
         } else {
-            ended = true;
+            closing = true;
             failed(context, cause);
         }
     }

@@ -22,7 +22,7 @@ import java.util.Map;
 /** A response that streams a file. Only a small part of the file is in memory at a time. */
 record FileResponse(File file, Map<String, String> headers) implements AdminHttpResponse {
 
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     @Override
     public ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless) {
@@ -39,7 +39,7 @@ record FileResponse(File file, Map<String, String> headers) implements AdminHttp
                     .send(context, keepAlive, bodiless);
         }
         if (!keepAlive) {
-            LingeringClose.endAfter(sent);
+            LingeringClose.closeAfter(sent);
         }
         return sent;
     }
@@ -47,7 +47,7 @@ record FileResponse(File file, Map<String, String> headers) implements AdminHttp
     @SuppressWarnings("FutureReturnValueIgnored") // If writing the head fails, the body's future fails too.
     private ChannelFuture sendAll(ChannelHandlerContext context, boolean keepAlive) throws IOException {
         // On Windows, a RandomAccessFile would keep a purge from deleting the file.
-        ChunkedNioFile body = new ChunkedNioFile(FileChannel.open(file.toPath()), PIECE_BYTES);
+        ChunkedNioFile body = new ChunkedNioFile(FileChannel.open(file.toPath()), CHUNK_BYTES);
         context.write(head(new DefaultHttpResponse(HttpVersion.HTTP_1_1, OK), keepAlive));
         return context.writeAndFlush(new HttpChunkedInput(body));
     }

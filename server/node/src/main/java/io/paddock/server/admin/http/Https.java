@@ -51,9 +51,9 @@ public record Https(LiveTls tls, boolean plainToo, String portName) {
     }
 
     private void warn(InetSocketAddress client, String reason) {
-        String ending = FAILURES.tryLog(System.nanoTime());
-        if (ending != null) {
-            LOG.warn("TLS handshake with {} failed on {}: {}{}", client, portName, reason, ending);
+        String suffix = FAILURES.tryLog(System.nanoTime());
+        if (suffix != null) {
+            LOG.warn("TLS handshake with {} failed on {}: {}{}", client, portName, reason, suffix);
         }
     }
 

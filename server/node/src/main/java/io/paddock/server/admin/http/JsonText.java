@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 
 /**
- * Writes responses as JSON. People read them too, so the layout matches ZooKeeper's. A long response is read in chunks,
- * by one thread at a time.
+ * Writes responses as JSON. People read them too, so the layout is the same as in ZooKeeper. A long response is read in chunks, by one
+ * thread at a time.
  */
 public final class JsonText implements Iterator<String> {
 
@@ -23,13 +23,13 @@ public final class JsonText implements Iterator<String> {
 
     private final StringWriter out = new StringWriter();
     private final JsonGenerator json;
-    private final int pieceChars;
+    private final int chunkChars;
 
     /** Iterators over the remaining members of the unfinished objects and arrays, innermost first. */
     private final ArrayDeque<Iterator<?>> open = new ArrayDeque<>();
 
-    private JsonText(Map<String, ?> fields, boolean pretty, int pieceChars) {
-        this.pieceChars = pieceChars;
+    private JsonText(Map<String, ?> fields, boolean pretty, int chunkChars) {
+        this.chunkChars = chunkChars;
         try {
             json = FACTORY.createGenerator(out);
             if (pretty) {
@@ -53,9 +53,9 @@ public final class JsonText implements Iterator<String> {
         return new JsonText(fields, false, Integer.MAX_VALUE).next();
     }
 
-    /** Like {@link #of}, but in chunks. Each chunk except the last has at least {@code pieceChars} characters. */
-    static JsonText inPieces(Map<String, ?> fields, int pieceChars) {
-        return new JsonText(fields, true, pieceChars);
+    /** Like {@link #of}, but in chunks. Each chunk except the last has at least {@code chunkChars} characters. */
+    static JsonText inChunks(Map<String, ?> fields, int chunkChars) {
+        return new JsonText(fields, true, chunkChars);
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class JsonText implements Iterator<String> {
             throw new NoSuchElementException();
         }
         try {
-            while (hasNext() && out.getBuffer().length() < pieceChars) {
+            while (hasNext() && out.getBuffer().length() < chunkChars) {
                 step();
             }
             if (hasNext()) {
@@ -80,9 +80,9 @@ public final class JsonText implements Iterator<String> {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write JSON to a string", e);
         }
-        String piece = out.toString();
+        String chunk = out.toString();
         out.getBuffer().setLength(0);
-        return piece;
+        return chunk;
     }
 
     private void step() throws IOException {

@@ -23,7 +23,7 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
 
     /** Starts the lingering close when the write of the last response completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // Any failure here means that the connection is already closed.
-    static void endAfter(ChannelFuture lastWrite) {
+    static void closeAfter(ChannelFuture lastWrite) {
         Channel channel = lastWrite.channel();
         channel.pipeline().addFirst(new LingeringClose());
         lastWrite.addListener(written -> {
@@ -33,7 +33,8 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
             } else {
                 tls.closeOutbound(); // Sends close_notify, so the client knows that the response is complete.
             }
-            // Exchange enables half closure for reports.
+            // The Exchange handler may have allowed half closure while a slow command ran. Turn that off again, so that
+            // Netty closes the channel as soon as the client closes its side.
             channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
             if (((SocketChannel) channel).isInputShutdown()) {
                 channel.close();

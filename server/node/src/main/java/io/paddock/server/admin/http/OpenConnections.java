@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.charset.StandardCharsets;
 
-/** Counts the connections of a port, and rejects those above the limit. Owned by the port's event loop. */
+/** Counts the connections of a port, and rejects those above the limit. Owned by the AdminServer's event loop. */
 @Sharable
 final class OpenConnections extends ChannelInboundHandlerAdapter {
 
@@ -25,7 +25,7 @@ final class OpenConnections extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext context) {
         open++;
         if (open > MAX) {
-            LingeringClose.endAfter(context.writeAndFlush(Unpooled.wrappedBuffer(REFUSAL)));
+            LingeringClose.closeAfter(context.writeAndFlush(Unpooled.wrappedBuffer(REFUSAL)));
         } else {
             context.fireChannelActive();
         }

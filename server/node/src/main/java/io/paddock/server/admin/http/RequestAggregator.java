@@ -25,8 +25,8 @@ class RequestAggregator extends HttpObjectAggregator {
     }
 
     /**
-     * Sends only {@code 100 Continue}. Netty's own 413 and 417 keep the connection open and bypass {@link Exchange}, so they would pile up for a client
-     * that never reads.
+     * Sends only {@code 100 Continue}. Netty would also send its own responses with status 413 and 417. These keep the connection open and
+     * bypass {@link Exchange}, so they would pile up in memory for a client that never reads.
      */
     @Override
     protected Object newContinueResponse(HttpMessage start, int bytesMax, ChannelPipeline pipeline) {

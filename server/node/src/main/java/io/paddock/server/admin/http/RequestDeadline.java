@@ -6,9 +6,8 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the time until a connection's next request is complete, however many reads that takes. At the deadline, an
- * idle connection is closed. For a partial request, the event {@link #TOO_SLOW} lets the server send an error first.
- * Owned by the port's event loop.
+ * Limits the total time that a connection may take to send its next HTTP request. At the deadline, an idle connection is closed. For a
+ * partial request, the event {@link #TOO_SLOW} lets the server send an error first. Owned by the AdminServer's event loop.
  */
 final class RequestDeadline extends ChannelInboundHandlerAdapter {
 
@@ -16,7 +15,7 @@ final class RequestDeadline extends ChannelInboundHandlerAdapter {
     static final Object TOO_SLOW = new Object();
 
     private final int msMax;
-    private ScheduledFuture<?> end;
+    private ScheduledFuture<?> timeout;
     private boolean begun;
 
     RequestDeadline(int msMax) {
@@ -37,21 +36,21 @@ final class RequestDeadline extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        settle();
+        cancel();
         context.fireChannelInactive();
     }
 
     /** Starts the deadline for the next request. */
     void await(ChannelHandlerContext context) {
-        settle();
+        cancel();
         begun = false;
-        end = context.executor().schedule(() -> expire(context), msMax, TimeUnit.MILLISECONDS);
+        timeout = context.executor().schedule(() -> expire(context), msMax, TimeUnit.MILLISECONDS);
     }
 
     /** Cancels the deadline. Called when the request is complete or the connection has closed. */
-    void settle() {
-        if (end != null) {
-            end.cancel(false);
+    void cancel() {
+        if (timeout != null) {
+            timeout.cancel(false);
         }
     }
 

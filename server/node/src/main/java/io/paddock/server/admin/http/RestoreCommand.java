@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The {@code restore} command, which replaces all of the server's data with a snapshot. It requires all permissions
- * (operations, section 10.3). Owned by the port's event loop.
+ * The {@code restore} command, which replaces all of the server's data with a snapshot. It requires all permissions (operations, section
+ * 10.3). Owned by the AdminServer's event loop.
  */
 final class RestoreCommand {
 
@@ -63,9 +63,9 @@ final class RestoreCommand {
     /**
      * Restores a snapshot that has been uploaded completely.
      *
-     * @param port the port's event loop, which completes the result
+     * @param eventLoop the event loop that completes the result
      */
-    CompletableFuture<AdminHttpResponse> run(String name, Path snapshot, Executor port) {
+    CompletableFuture<AdminHttpResponse> run(String name, Path snapshot, Executor eventLoop) {
         long startNanos = System.nanoTime();
         return data.restore(snapshot)
                 .handleAsync(
@@ -77,7 +77,7 @@ final class RestoreCommand {
                                     Metric.RESTORE_TIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
                             return TextResponse.success(Command.RESTORE, Map.of("last_zxid", zxid));
                         },
-                        port);
+                        eventLoop);
     }
 
     private static String reason(Throwable failure) {

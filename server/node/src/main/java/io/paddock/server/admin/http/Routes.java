@@ -28,11 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes a request to its command, and returns the response. Owned by the port's event loop.
+ * Routes a request to its command, and returns the response. The AdminServer's instance is owned by its event loop.
+ * {@link ClientPortCommands} has a second instance on its own thread.
  *
  * @param pages the handlers of URLs that are not commands
  * @param plainRequests called for each request without TLS; null if the port has no TLS
- * @param reports runs the reports, so that a health check does not wait for the list of all watches
+ * @param reports runs the slow commands ({@link Command#isReport}), so that a health check does not wait for the list of all watches
  * @param snapshots null on the client port, which transfers no files
  * @param maintenanceThread runs the maintenance commands
  */
@@ -56,9 +57,9 @@ record Routes(
     /**
      * Returns the response. The future is already complete unless the command has to wait, for example for the disk or for a report.
      *
-     * @param port the port's event loop, which completes delayed responses
+     * @param eventLoop the thread that completes delayed responses
      */
-    CompletableFuture<AdminHttpResponse> answer(FullHttpRequest request, Channel channel, Executor port) {
+    CompletableFuture<AdminHttpResponse> answer(FullHttpRequest request, Channel channel, Executor eventLoop) {
         if (plainRequests != null && !Https.isEncrypted(channel)) {
             plainRequests.run();
         }
@@ -69,27 +70,27 @@ record Routes(
             path = uri.path();
             parameters = new LinkedHashMap<>(uri.parameters());
         } catch (IllegalArgumentException broken) {
-            return now(TextResponse.sentence(
+            return completed(TextResponse.sentence(
                     HttpResponseStatus.BAD_REQUEST, "The URL contains an invalid percent-encoding."));
         }
         TextResponse foreign = foreignPageRefusal(request, path);
         WebPages page = WebPages.serving(pages, path);
         if (foreign != null) {
-            return now(foreign);
+            return completed(foreign);
         } else if (page != null) {
-            return page.answer(request, path, parameters, channel, port);
+            return page.answer(request, path, parameters, channel, eventLoop);
         } else if (path.equals("/") && hasConsole() && wantsConsole(request)) {
-            return now(TextResponse.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
+            return completed(TextResponse.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
                     .with(Map.of("location", WebPages.START)));
         }
-        TextResponse elsewhere = withoutCommand(request.method(), path);
-        if (elsewhere != null) {
-            return now(elsewhere);
+        TextResponse nonCommandResponse = withoutCommand(request.method(), path);
+        if (nonCommandResponse != null) {
+            return completed(nonCommandResponse);
         }
         String name = path.substring(commandUrl.length() + 1);
         List<String> instance = parameters.remove("instance");
         if (instance != null && !instance.equals(List.of(commands.words().instance()))) {
-            return now(
+            return completed(
                     TextResponse.failure(
                             HttpResponseStatus.MISDIRECTED_REQUEST,
                             name,
@@ -97,17 +98,18 @@ record Routes(
         }
         TextResponse refusal = refusal(name, request.method());
         if (refusal != null) {
-            return now(refusal);
+            return completed(refusal);
         }
         CompletableFuture<Sender> sender = Command.named(name).checksCredentials()
                 ? askProvider(request, channel)
                 : CompletableFuture.completedFuture(Sender.of(channel, request.headers()));
         if (sender.isDone()) {
-            return answerCommand(name, request, parameters, sender.join(), channel, port);
+            return dispatchCommand(name, request, parameters, sender.join(), channel, eventLoop);
         }
         // The caller releases the request, so make a heap copy that stays valid while the provider runs.
-        FullHttpRequest kept = request.replace(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(request.content())));
-        return sender.thenComposeAsync(known -> answerCommand(name, kept, parameters, known, channel, port), port);
+        FullHttpRequest copy = request.replace(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(request.content())));
+        return sender.thenComposeAsync(
+                authenticated -> dispatchCommand(name, copy, parameters, authenticated, channel, eventLoop), eventLoop);
     }
 
     /** See {@link Authorization#askProvider}. */
@@ -115,56 +117,56 @@ record Routes(
         return authorization.askProvider(request.headers(), Sender.of(channel, request.headers()));
     }
 
-    private CompletableFuture<AdminHttpResponse> answerCommand(
+    private CompletableFuture<AdminHttpResponse> dispatchCommand(
             String name,
             FullHttpRequest request,
             Map<String, List<String>> parameters,
             Sender sender,
             Channel channel,
-            Executor port) {
+            Executor eventLoop) {
         if (sender == null) {
-            return now(Authorization.providerUnavailable(name));
+            return completed(Authorization.providerUnavailable(name));
         }
         Command command = Command.named(name);
         TextResponse denied =
                 command.listsPaths() ? authorization.listingRefusal(command, name, request.headers(), sender) : null;
         if (denied != null) {
-            return now(denied);
+            return completed(denied);
         }
         HttpVersion version = request.protocolVersion();
         try {
             if (command == Command.SNAPSHOT) {
-                return snapshots.run(name, request.headers(), sender, parameters, port);
+                return snapshots.run(name, request.headers(), sender, parameters, eventLoop);
             } else if (command.readsHistory()) {
                 return readHistory(command, request, parameters, sender, channel)
-                        .whenCompleteAsync((answer, failure) -> {}, port);
+                        .whenCompleteAsync((response, failure) -> {}, eventLoop);
             } else if (command.isMaintenance()) {
-                return maintain(command, name, request, parameters, sender)
-                        .whenCompleteAsync((answer, failure) -> {}, port);
+                return runMaintenance(command, name, request, parameters, sender)
+                        .whenCompleteAsync((response, failure) -> {}, eventLoop);
             } else if (command == Command.LARGEST_SUBTREES) {
-                return largestSubtrees(name, request, sender, port);
+                return largestSubtrees(name, request, sender, eventLoop);
             } else if (command.showsIdentities()) {
                 return readSessions(command, request, parameters, sender)
-                        .whenCompleteAsync((answer, failure) -> {}, port);
+                        .whenCompleteAsync((response, failure) -> {}, eventLoop);
             } else if (command.isReport()) {
                 return CompletableFuture.supplyAsync(() -> report(command, name, version), reports)
-                        .whenCompleteAsync((answer, failure) -> {}, port);
+                        .whenCompleteAsync((response, failure) -> {}, eventLoop);
             }
-            return now(TextResponse.success(command, commands.run(command, parameters)));
-        } catch (IllegalStateException | RejectedExecutionException unanswered) {
-            return now(tooBusy(command, name, unanswered));
+            return completed(TextResponse.success(command, commands.run(command, parameters)));
+        } catch (IllegalStateException | RejectedExecutionException timedOut) {
+            return completed(tooBusy(command, name, timedOut));
         }
     }
 
     /** The list can name any znode, whatever its ACL. So it needs the same permissions as a snapshot. */
     private CompletableFuture<AdminHttpResponse> largestSubtrees(
-            String name, HttpRequest request, Sender sender, Executor port) {
+            String name, HttpRequest request, Sender sender, Executor eventLoop) {
         TextResponse denied = authorization.refusal(name, request.headers(), sender);
         return denied != null
-                ? now(denied)
+                ? completed(denied)
                 : commands.largestSubtrees()
                         .<AdminHttpResponse>thenApply(fields -> TextResponse.success(Command.LARGEST_SUBTREES, fields))
-                        .whenCompleteAsync((answer, failure) -> {}, port);
+                        .whenCompleteAsync((response, failure) -> {}, eventLoop);
     }
 
     private CompletableFuture<AdminHttpResponse> readSessions(
@@ -172,7 +174,7 @@ record Routes(
         TextResponse denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
         HttpVersion version = request.protocolVersion();
         if (denied != null) {
-            return now(denied);
+            return completed(denied);
         }
         return CompletableFuture.supplyAsync(() -> sessionReport(command, query, version), reports);
     }
@@ -182,25 +184,25 @@ record Routes(
         TextResponse denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
         HttpVersion version = request.protocolVersion();
         if (denied != null) {
-            return now(denied);
+            return completed(denied);
         } else if (command == Command.HISTORY) {
-            return whenSearched(
+            return respondAfterSearch(
                     command,
                     history.search(query),
                     channel,
                     page -> StreamingResponse.of(TextResponse.fields(command, page), version));
         }
-        return whenSearched(
+        return respondAfterSearch(
                 command,
                 history.export(query),
                 channel,
-                export -> StreamingResponse.ofPieces(export.text(), version, export.release()));
+                export -> StreamingResponse.ofChunks(export.text(), version, export.release()));
     }
 
     /** Converts the result of a search to a response. A client cancels its search by closing the connection. */
     @SuppressWarnings("FutureReturnValueIgnored") // The returned future has the outcome.
-    private static <T> CompletableFuture<AdminHttpResponse> whenSearched(
-            Command command, CompletableFuture<T> search, Channel channel, Function<T, AdminHttpResponse> answer) {
+    private static <T> CompletableFuture<AdminHttpResponse> respondAfterSearch(
+            Command command, CompletableFuture<T> search, Channel channel, Function<T, AdminHttpResponse> response) {
         ChannelFutureListener cancel = closed -> search.cancel(false);
         channel.closeFuture().addListener(cancel);
         return search.handle((result, failure) -> {
@@ -210,23 +212,23 @@ record Routes(
                         HttpResponseStatus.valueOf(refused.status()), command.text(), refused.getMessage());
             }
             return failure == null
-                    ? answer.apply(result)
+                    ? response.apply(result)
                     : TextResponse.failure(
                             HttpResponseStatus.SERVICE_UNAVAILABLE, command.text(), "The search was cancelled");
         });
     }
 
-    private CompletableFuture<AdminHttpResponse> maintain(
+    private CompletableFuture<AdminHttpResponse> runMaintenance(
             Command command, String name, FullHttpRequest request, Map<String, List<String>> query, Sender sender) {
         TextResponse denied = authorization.refusalOrDisabled(command, name, request.headers(), sender);
         if (denied != null) {
-            return now(denied);
+            return completed(denied);
         }
         MaintenanceCommands.Call call;
         try {
             call = MaintenanceCommands.parse(command.text(), query, ByteBufUtil.getBytes(request.content()));
         } catch (IllegalArgumentException invalid) {
-            return now(TextResponse.failure(HttpResponseStatus.BAD_REQUEST, name, invalid.getMessage()));
+            return completed(TextResponse.failure(HttpResponseStatus.BAD_REQUEST, name, invalid.getMessage()));
         }
         return CompletableFuture.supplyAsync(() -> run(call, command, name), maintenanceThread);
     }
@@ -245,8 +247,8 @@ record Routes(
     }
 
     /**
-     * Returns null unless a foreign web page may have sent the request. Other sites may link to read-only commands, because the browser
-     * does not let those sites read the response.
+     * Returns the error response if a page of another web site may have sent the request, and otherwise null. Other sites may link to
+     * read-only commands, because the browser does not let those sites read the response.
      */
     TextResponse foreignPageRefusal(HttpRequest request, String path) {
         String reason = browsers.hostRefusal(request.headers());
@@ -262,15 +264,15 @@ record Routes(
 
     /** Runs on the report thread. */
     private AdminHttpResponse report(Command command, String name, HttpVersion version) {
-        if (!commands.canAnswer(command)) { // The mode may have changed while the task was queued.
+        if (!commands.canRun(command)) { // The mode may have changed while the task was queued.
             return TextResponse.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
         }
         try {
             return StreamingResponse.of(TextResponse.fields(command, commands.run(command, Map.of())), version);
         } catch (ReportTooLong tooLong) {
             return TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, tooLong.getMessage());
-        } catch (IllegalStateException unanswered) {
-            return tooBusy(command, name, unanswered);
+        } catch (IllegalStateException timedOut) {
+            return tooBusy(command, name, timedOut);
         }
     }
 
@@ -281,13 +283,13 @@ record Routes(
             return StreamingResponse.of(TextResponse.fields(command, commands.run(command, parameters)), version);
         } catch (IllegalArgumentException invalid) {
             return TextResponse.failure(HttpResponseStatus.BAD_REQUEST, command.text(), invalid.getMessage());
-        } catch (IllegalStateException unanswered) {
-            return tooBusy(command, command.text(), unanswered);
+        } catch (IllegalStateException timedOut) {
+            return tooBusy(command, command.text(), timedOut);
         }
     }
 
-    private static TextResponse tooBusy(Command command, String name, RuntimeException why) {
-        LOG.warn("AdminServer command {} failed: {}", command.text(), why.getMessage());
+    private static TextResponse tooBusy(Command command, String name, RuntimeException cause) {
+        LOG.warn("AdminServer command {} failed: {}", command.text(), cause.getMessage());
         return TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer");
     }
 
@@ -297,7 +299,7 @@ record Routes(
     }
 
     /** Whether the connection may be kept alive even though the response is not ready at once. */
-    boolean mayTakeItsTime(HttpRequest request) {
+    boolean allowsKeepAliveWhilePending(HttpRequest request) {
         return isReport(request) || WebPages.serving(pages, pathOf(request)) != null;
     }
 
@@ -310,7 +312,10 @@ record Routes(
         return WebPages.serving(pages, WebPages.START) != null;
     }
 
-    /** If the command URL is the root, programs get the list of commands there, and only browsers are redirected. */
+    /**
+     * True if a request for "/" should be redirected to the console. If the command URL is the root, programs get the list of commands
+     * there, and only browsers are redirected.
+     */
     private boolean wantsConsole(HttpRequest request) {
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
@@ -333,8 +338,8 @@ record Routes(
         return path.startsWith(commandUrl + "/") ? path.substring(commandUrl.length() + 1) : "";
     }
 
-    private static CompletableFuture<AdminHttpResponse> now(AdminHttpResponse answer) {
-        return CompletableFuture.completedFuture(answer);
+    private static CompletableFuture<AdminHttpResponse> completed(AdminHttpResponse response) {
+        return CompletableFuture.completedFuture(response);
     }
 
     /** Returns the response to a request that runs no command, or null if the request should be dispatched to a command. */
@@ -377,17 +382,18 @@ record Routes(
                     name,
                     "This command requires POST, with a snapshot as the request body");
         } else if (command.isMaintenance()) {
-            // Unlike the commands below, these report failure in the status, because no older program expects 200.
+            // Unlike the commands below, maintenance commands report a failure in the HTTP status. They are new, so no
+            // existing program expects status 200 from them.
             if (!method.equals(HttpMethod.POST)) {
                 return TextResponse.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires POST");
             }
-            return commands.canAnswer(command)
+            return commands.canRun(command)
                     ? null
                     : TextResponse.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, Commands.NOT_SERVING);
         } else if (method.equals(HttpMethod.POST)) {
             return TextResponse.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires GET");
         }
-        return command.readsHistory() || commands.canAnswer(command) // A history search gives a more specific error.
+        return command.readsHistory() || commands.canRun(command) // A history search gives a more specific error.
                 ? null
                 : TextResponse.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
     }

@@ -18,10 +18,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  *
  * @param serverAddress the address of this server that the sender connected to
  * @param certificates the sender's chain, with its own certificate first; empty if it presented none
- * @param provided the identities that a custom provider gave this request; empty if it rejected the request, and null if no provider was
- *     called
- * @param isConsole true if the request has the console's header. Any sender can set that header, but the only effect is that a drafted
- *     policy gets no grants for the request.
+ * @param provided the identities that a custom authentication provider gave this request; empty if it rejected the request, and null if no
+ *     provider was called
+ * @param isConsole true if the request has the {@link #CONSOLE_HEADER}. Any sender can set that header. Its only effect is that
+ *     {@code paddock access} ignores the request when it drafts an access policy from the observed requests.
  */
 public record Sender(
         InetSocketAddress address,
@@ -57,7 +57,7 @@ public record Sender(
 
     /**
      * Returns the client behind a trusted proxy, or this sender if there is none. The proxy appends the last address of
-     * {@code X-Forwarded-For}. The client can write all the addresses before it.
+     * {@code X-Forwarded-For}. The client can forge all the earlier addresses.
      */
     public Sender behindProxy(HttpHeaders headers, AccessConfig access) {
         if (!isForwarded(headers, access)) {
@@ -71,8 +71,9 @@ public record Sender(
     }
 
     /**
-     * Returns this sender without its address if it is a proxy. A session must not get the {@code ip} permissions of the proxy. It
-     * must not get those of the forwarded address either: a local process can write the header, and the client port ignores it.
+     * Returns this sender with an unknown address if the request came through a trusted proxy. A console session must not get the
+     * {@code ip} permissions of the proxy. It must not get the permissions of the forwarded address either, because a local process can
+     * forge the header, and the client port ignores that header.
      */
     public Sender unidentifiedBehindProxy(HttpHeaders headers, AccessConfig access) {
         return isForwarded(headers, access) ? from(UNKNOWN) : this;

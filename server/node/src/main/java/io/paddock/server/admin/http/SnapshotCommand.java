@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The {@code snapshot} command, which writes a snapshot and sends it. It requires all permissions (operations, section
- * 10.3). Owned by the port's event loop.
+ * The {@code snapshot} command, which writes a snapshot and sends it. It requires all permissions (operations, section 10.3). Owned by the
+ * AdminServer's event loop.
  */
 final class SnapshotCommand {
 
@@ -23,7 +23,10 @@ final class SnapshotCommand {
     private final Authorization authorization;
     private final DataAccess data;
     private final Counters counters;
-    /** ZooKeeper reads this interval as microseconds here, although its key says ms. Paddock does the same, because backup scripts rely on it. */
+    /**
+     * ZooKeeper reads this interval as microseconds here, although the name of the configuration key says milliseconds. Paddock does the
+     * same, because backup scripts rely on it.
+     */
     private final RateLimit rate;
 
     SnapshotCommand(ServerConfig config, Authorization authorization, DataAccess data, Counters counters) {
@@ -38,26 +41,26 @@ final class SnapshotCommand {
      * Starts a snapshot, or returns the reason for refusing it.
      *
      * @param name the command's name, as spelled in the request
-     * @param port the port's event loop, which completes the result when the snapshot is written
+     * @param eventLoop the event loop that completes the result when the snapshot is written
      */
     CompletableFuture<AdminHttpResponse> run(
-            String name, HttpHeaders headers, Sender sender, Map<String, List<String>> parameters, Executor port) {
+            String name, HttpHeaders headers, Sender sender, Map<String, List<String>> parameters, Executor eventLoop) {
         TextResponse refusal = refusal(name, headers, sender);
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
         }
-        CompletableFuture<DataAccess.WrittenSnapshot> taking = data.takeSnapshot();
-        if (taking == null) {
+        CompletableFuture<DataAccess.WrittenSnapshot> pendingSnapshot = data.takeSnapshot();
+        if (pendingSnapshot == null) {
             return CompletableFuture.completedFuture(TextResponse.failure(
                     HttpResponseStatus.SERVICE_UNAVAILABLE, name, "Another snapshot is being written"));
         }
         boolean streaming =
                 parameters.getOrDefault("streaming", List.of("true")).get(0).equalsIgnoreCase("true");
-        return taking.thenApplyAsync(taken -> answer(name, taken, streaming), port);
+        return pendingSnapshot.thenApplyAsync(snapshot -> response(name, snapshot, streaming), eventLoop);
     }
 
-    private AdminHttpResponse answer(String name, DataAccess.WrittenSnapshot taken, boolean streaming) {
-        if (taken == null) {
+    private AdminHttpResponse response(String name, DataAccess.WrittenSnapshot snapshot, boolean streaming) {
+        if (snapshot == null) {
             counters.increment(Metric.SNAPSHOT_ERROR_COUNT);
             return TextResponse.failure(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR,
@@ -66,11 +69,11 @@ final class SnapshotCommand {
         }
         Map<String, String> headers = Map.of(
                 "last_zxid",
-                Zxid.toHex(taken.zxid()),
+                Zxid.toHex(snapshot.zxid()),
                 "snapshot_size",
-                Long.toString(taken.file().toFile().length()));
+                Long.toString(snapshot.file().toFile().length()));
         return streaming
-                ? new FileResponse(taken.file().toFile(), headers)
+                ? new FileResponse(snapshot.file().toFile(), headers)
                 : TextResponse.success(Command.SNAPSHOT, Map.of()).with(headers);
     }
 

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A JSON response that is generated while it is sent, so that a list of millions of entries is never in memory all at
- * once. Owned by the port's event loop once sending begins.
+ * A JSON response that is generated while it is sent, so that a list of millions of entries is never in memory all at once. Owned by the
+ * AdminServer's event loop once sending begins.
  */
 final class StreamingResponse implements AdminHttpResponse {
 
-    /** A response up to this size is sent in one piece, with a {@code Content-Length}. */
-    static final int PIECE_CHARS = 256 << 10;
+    /** A response up to this size is sent whole, with a {@code Content-Length}. */
+    static final int CHUNK_CHARS = 256 << 10;
 
     private final String first;
     private final Iterator<String> rest;
@@ -42,25 +42,25 @@ final class StreamingResponse implements AdminHttpResponse {
 
     /** @param version the request's HTTP version; HTTP/1.0 has no chunked encoding, so a long response ends by closing the connection */
     static AdminHttpResponse of(Map<String, ?> fields, HttpVersion version) {
-        Runnable giveBack = () -> fields.values().forEach(BudgetedMap::giveBack);
+        Runnable releaseBudgets = () -> fields.values().forEach(BudgetedMap::giveBack);
         boolean continues = false;
         try {
-            JsonText text = JsonText.inPieces(fields, PIECE_CHARS);
+            JsonText text = JsonText.inChunks(fields, CHUNK_CHARS);
             String first = text.next();
             continues = text.hasNext();
             return continues
-                    ? new StreamingResponse(first, text, version.compareTo(HttpVersion.HTTP_1_1) >= 0, giveBack)
+                    ? new StreamingResponse(first, text, version.compareTo(HttpVersion.HTTP_1_1) >= 0, releaseBudgets)
                     : new TextResponse(HttpResponseStatus.OK, TextResponse.JSON, first, Map.of());
         } finally {
             if (!continues) {
-                giveBack.run();
+                releaseBudgets.run();
             }
         }
     }
 
     /** Sends prepared text, which must have at least one chunk. {@code onEnd} runs when the response is sent or has failed. */
-    static AdminHttpResponse ofPieces(Iterator<String> pieces, HttpVersion version, Runnable onEnd) {
-        return new StreamingResponse(pieces.next(), pieces, version.compareTo(HttpVersion.HTTP_1_1) >= 0, onEnd);
+    static AdminHttpResponse ofChunks(Iterator<String> chunks, HttpVersion version, Runnable onEnd) {
+        return new StreamingResponse(chunks.next(), chunks, version.compareTo(HttpVersion.HTTP_1_1) >= 0, onEnd);
     }
 
     @Override
@@ -71,25 +71,25 @@ final class StreamingResponse implements AdminHttpResponse {
         head.headers().set(HttpHeaderNames.CONTENT_TYPE, TextResponse.JSON).set("x-content-type-options", "nosniff");
         HttpUtil.setTransferEncodingChunked(head, chunked);
         HttpUtil.setKeepAlive(head, continues);
-        ChannelPromise sent = context.newPromise().addListener(ended -> onEnd.run());
+        ChannelPromise sent = context.newPromise().addListener(done -> onEnd.run());
         context.write(head);
         if (bodiless) {
             context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT, sent);
         } else {
-            sendPiece(context, () -> first, sent);
+            sendChunk(context, () -> first, sent);
         }
         if (!continues) {
-            LingeringClose.endAfter(sent);
+            LingeringClose.closeAfter(sent);
         }
         return sent;
     }
 
     /** Sends one chunk. The next chunk is built after this one has been written, and after the event loop has served its other sockets. */
     @SuppressWarnings("FutureReturnValueIgnored") // Every outcome completes the promise.
-    private void sendPiece(ChannelHandlerContext context, Supplier<String> piece, ChannelPromise sent) {
+    private void sendChunk(ChannelHandlerContext context, Supplier<String> chunk, ChannelPromise sent) {
         byte[] bytes;
         try {
-            bytes = piece.get().getBytes(StandardCharsets.UTF_8);
+            bytes = chunk.get().getBytes(StandardCharsets.UTF_8);
         } catch (RuntimeException | Error broken) { // Otherwise the connection would stay open forever.
             sent.tryFailure(broken);
             context.close();
@@ -100,7 +100,7 @@ final class StreamingResponse implements AdminHttpResponse {
                     if (!written.isSuccess()) {
                         sent.tryFailure(written.cause());
                     } else if (rest.hasNext()) {
-                        context.executor().schedule(() -> sendPiece(context, rest::next, sent), 0, TimeUnit.SECONDS);
+                        context.executor().schedule(() -> sendChunk(context, rest::next, sent), 0, TimeUnit.SECONDS);
                     } else {
                         context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT, sent);
                     }

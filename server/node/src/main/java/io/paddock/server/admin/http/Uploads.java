@@ -20,14 +20,14 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Streams the snapshot of a {@code restore} request to disk, whatever its size, and closes the connection after the
- * response. Other requests pass through. Owned by the port's event loop.
+ * Streams the snapshot of a {@code restore} request to disk, whatever its size, and closes the connection after the response. Other
+ * requests pass through. Owned by the AdminServer's event loop.
  */
 final class Uploads extends ChannelInboundHandlerAdapter {
 
     private enum State {
         PASSING,
-        /** A custom provider is checking the credentials. Reading from the socket is paused. */
+        /** A custom authentication provider is checking the credentials. Reading from the socket is paused. */
         AUTHENTICATING,
         RECEIVING,
         /** The response is pending or being sent. All further input is discarded. */
@@ -37,7 +37,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     private final Routes routes;
     private final RestoreCommand restore;
     /** The messages that had already been read when the wait for the provider began. */
-    private final ArrayDeque<Object> held = new ArrayDeque<>(0);
+    private final ArrayDeque<Object> pendingMessages = new ArrayDeque<>(0);
 
     private State state = State.PASSING;
     private String name;
@@ -56,7 +56,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
             return;
         }
         if (state == State.AUTHENTICATING) {
-            held.add(message);
+            pendingMessages.add(message);
         } else if (state == State.PASSING) {
             authenticate(context, (HttpRequest) message);
         } else {
@@ -69,7 +69,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         TextResponse foreign = routes.foreignPageRefusal(request, Routes.pathOf(request));
         if (foreign != null) {
             ReferenceCountUtil.release(request);
-            end(context, foreign);
+            reject(context, foreign);
             return;
         }
         CompletableFuture<Sender> sender = routes.askProvider(request, context.channel());
@@ -78,23 +78,23 @@ final class Uploads extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.AUTHENTICATING;
-        held.add(request);
+        pendingMessages.add(request);
         context.channel().config().setAutoRead(false);
-        var unused = sender.thenAcceptAsync(known -> resume(context, known), context.executor());
+        var unused = sender.thenAcceptAsync(authenticated -> resume(context, authenticated), context.executor());
     }
 
     private void resume(ChannelHandlerContext context, Sender sender) {
         context.channel().config().setAutoRead(true);
         try {
-            while (!held.isEmpty()) { // Empty if the connection has closed meanwhile.
-                receive(context, held.remove(), sender);
+            while (!pendingMessages.isEmpty()) { // Empty if the connection has closed meanwhile.
+                receive(context, pendingMessages.remove(), sender);
             }
         } catch (RuntimeException failed) {
             context.fireExceptionCaught(failed);
         }
     }
 
-    /** Releases the message. The sender is used only for the head of the request. */
+    /** Processes one message of the upload, and releases it. The sender is needed only for the message that carries the request's headers. */
     private void receive(ChannelHandlerContext context, Object message, Sender sender) {
         try {
             if (message instanceof HttpRequest request && state != State.ENDING) {
@@ -104,7 +104,9 @@ final class Uploads extends ChannelInboundHandlerAdapter {
                 writeContent(context, content);
             }
         } catch (IOException full) {
-            end(context, restore.failed(name, "Cannot write the uploaded snapshot to dataDir: " + full.getMessage()));
+            reject(
+                    context,
+                    restore.failed(name, "Cannot write the uploaded snapshot to dataDir: " + full.getMessage()));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -116,7 +118,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
                 ? Authorization.providerUnavailable(name)
                 : restore.refusal(name, request.headers(), sender);
         if (refusal != null) {
-            end(context, refusal);
+            reject(context, refusal);
             return;
         }
         state = State.RECEIVING;
@@ -130,38 +132,39 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     @SuppressWarnings("FutureReturnValueIgnored") // The restore's future turns a failure into a response.
     private void writeContent(ChannelHandlerContext context, HttpContent content) throws IOException {
         if (content.decoderResult().isFailure()) {
-            end(context, restore.failed(name, "The body of the request is malformed"));
+            reject(context, restore.failed(name, "The body of the request is malformed"));
             return;
         }
         ByteBuf bytes = content.content();
         while (bytes.isReadable()) {
             bytes.readBytes(file, bytes.readableBytes());
         }
-        ChannelHandlerContext first = context.pipeline().context(RequestDeadline.class);
-        RequestDeadline deadline = (RequestDeadline) first.handler();
+        ChannelHandlerContext deadlineContext = context.pipeline().context(RequestDeadline.class);
+        RequestDeadline deadline = (RequestDeadline) deadlineContext.handler();
         if (!(content instanceof LastHttpContent)) {
-            deadline.await(first); // The timeout applies to each part, because the whole upload may take long.
+            deadline.await(
+                    deadlineContext); // The timeout applies to each part, because the whole upload may take long.
             return;
         }
-        deadline.settle();
+        deadline.cancel();
         file.close();
         file = null;
         state = State.ENDING;
         Path whole = path;
         path = null; // The restore deletes the file.
         restore.run(name, whole, context.executor())
-                .whenComplete((answer, failure) -> answer.send(context, false, false));
+                .whenComplete((response, failure) -> response.send(context, false, false));
     }
 
-    private void end(ChannelHandlerContext context, TextResponse answer) {
+    private void reject(ChannelHandlerContext context, TextResponse response) {
         state = State.ENDING;
         discard();
-        answer.sendLast(context);
+        response.sendLast(context);
     }
 
     private void discard() {
-        held.forEach(ReferenceCountUtil::release);
-        held.clear();
+        pendingMessages.forEach(ReferenceCountUtil::release);
+        pendingMessages.clear();
         try {
             if (file != null) {
                 file.close();
@@ -169,7 +172,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
             if (path != null) {
                 Files.deleteIfExists(path);
             }
-        } catch (IOException left) {
+        } catch (IOException undeletable) {
             // The server deletes the file at its next start.
         }
         file = null;
@@ -188,7 +191,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == RequestDeadline.TOO_SLOW && (state == State.RECEIVING || state == State.AUTHENTICATING)) {
             restore.failed(name, "");
-            end(
+            reject(
                     context,
                     TextResponse.sentence(
                             HttpResponseStatus.REQUEST_TIMEOUT, "The upload timed out (admin.idleTimeout)."));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** A handler for URLs other than commands: the console or the health endpoints. Called on the port's event loop. */
+/** A handler for URLs other than commands: the console or the health endpoints. Called on the AdminServer's event loop. */
 public interface WebPages {
 
     String START = "/console/";
@@ -27,8 +27,12 @@ public interface WebPages {
      * Handles a request for a path that this handler {@linkplain #serves serves}.
      *
      * @param request valid only during this call
-     * @param port the port's event loop, which completes delayed responses
+     * @param eventLoop the event loop that completes delayed responses
      */
     CompletableFuture<AdminHttpResponse> answer(
-            FullHttpRequest request, String path, Map<String, List<String>> parameters, Channel channel, Executor port);
+            FullHttpRequest request,
+            String path,
+            Map<String, List<String>> parameters,
+            Channel channel,
+            Executor eventLoop);
 }

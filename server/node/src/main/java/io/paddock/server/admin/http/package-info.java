@@ -7,7 +7,7 @@
  * {@link ClientPortCommands} runs the same commands for the client port, on its own threads.
  *
  * <p><b>Owner:</b> the port's event loop, {@code paddock-admin-http}, which may wait for the threads that own the data.
- * {@code paddock-admin-http-reports} builds the reports, and {@code StreamingResponse} streams the long ones. <b>Uses:</b> {@code admin},
- * {@code config}, {@code metrics}, Netty, Jackson's generator.
+ * {@code paddock-admin-http-reports} runs the slow commands, such as the list of all watches, and {@code StreamingResponse} streams their
+ * long responses. <b>Uses:</b> {@code admin}, {@code config}, {@code metrics}, Netty, Jackson's generator.
  */
 package io.paddock.server.admin.http;
