@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 public final class Activity {
 
-    /** A path with less than this share of the total, by every measure, is merged into its parent. */
+    /** A path is merged into its parent if it has less than this share of the requests, of the bytes and of the time. */
     private static final double SHARE_MIN = 0.02;
 
     /**
@@ -72,12 +72,12 @@ public final class Activity {
         samples.forEach(total::add);
     }
 
-    /** The busiest clients, by address. */
+    /** Returns the busiest clients, by address. */
     public List<Group> clients(Measure by, int max) {
         return top(sums(sample -> sample.asked().client().getAddress().getHostAddress()), by, max);
     }
 
-    /** The busiest paths. */
+    /** Returns the busiest paths. */
     public List<Group> paths(Measure by, int max) {
         Map<Path, Sum> sums = sums(sample -> sample.asked().path());
         sums.remove(null);

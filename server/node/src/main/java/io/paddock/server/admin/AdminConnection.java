@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The client side of one {@link AdminRequest}. After {@link #send}, this stream reads the response body. Its methods block. Used by one
- * thread.
+ * The client side of one {@link AdminRequest}, which runs an AdminServer command over the client port. After {@link #send}, this stream
+ * reads the response body. Its methods block. Used by one thread.
  */
 public final class AdminConnection extends InputStream {
 
@@ -65,8 +65,8 @@ public final class AdminConnection extends InputStream {
     }
 
     /**
-     * Sends the request and returns the HTTP status. If authentication has failed, this method sends nothing, and the response is that
-     * failure.
+     * Sends the request and returns the HTTP status. If authentication has failed, this method sends nothing, and returns the status of the
+     * failed authentication.
      */
     public int send(AdminRequest request) throws IOException {
         exchange(AdminRequest.OPCODE, request::write);
@@ -114,8 +114,8 @@ public final class AdminConnection extends InputStream {
 
     @Override
     public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        byte[] singleByte = new byte[1];
+        return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xff;
     }
 
     @Override

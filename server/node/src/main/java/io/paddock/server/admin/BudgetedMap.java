@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A result of {@link ServerView} that counts against a heap budget until the caller has sent and released it. Thread-safe. */
+/**
+ * A large result of a {@link ServerView} query. It counts against a heap budget until the caller has sent the result and has released the
+ * budget with {@link #giveBack}. Thread-safe.
+ */
 public final class BudgetedMap<K, V> extends AbstractMap<K, V> {
 
     private final Map<K, V> content;

@@ -8,13 +8,14 @@ import java.util.NoSuchElementException;
 import java.util.function.Function;
 
 /**
- * Produces a text of headings, each followed by indented lines, in chunks. The text can have hundreds of megabytes, so
- * it is never in memory all at once. Used by one thread at a time.
+ * Produces the response of a four-letter command that lists paths or sessions, in chunks. The text consists of headings, and each heading
+ * is followed by indented lines. The text can have hundreds of megabytes, so it is never in memory all at once. Used by one thread at a
+ * time.
  */
 final class Listing<K, V> implements Iterator<String>, AutoCloseable {
 
-    /** A chunk ends with the first line that reaches this length. */
-    static final int PIECE_CHARS = 64 << 10;
+    /** A chunk ends after the line that brings it to this length. */
+    static final int CHUNK_CHARS = 64 << 10;
 
     private final Iterator<? extends Map.Entry<K, ? extends Collection<V>>> groups;
     private final Map<K, ?> budgeted;
@@ -24,7 +25,7 @@ final class Listing<K, V> implements Iterator<String>, AutoCloseable {
 
     private final StringBuilder chunk;
     private Iterator<V> lines = Collections.emptyIterator();
-    private boolean ended;
+    private boolean closed;
 
     Listing(
             String header,
@@ -46,15 +47,15 @@ final class Listing<K, V> implements Iterator<String>, AutoCloseable {
 
     @Override
     public boolean hasNext() {
-        return !ended;
+        return !closed;
     }
 
     @Override
     public String next() {
-        if (ended) {
+        if (closed) {
             throw new NoSuchElementException();
         }
-        while (!ended && chunk.length() < PIECE_CHARS) {
+        while (!closed && chunk.length() < CHUNK_CHARS) {
             if (lines.hasNext()) {
                 chunk.append('\t').append(line.apply(lines.next())).append('\n');
             } else if (groups.hasNext()) {
@@ -74,7 +75,7 @@ final class Listing<K, V> implements Iterator<String>, AutoCloseable {
     /** Releases the heap budget. A caller that does not read all chunks must call this method. */
     @Override
     public void close() {
-        ended = true;
+        closed = true;
         BudgetedMap.giveBack(budgeted);
     }
 }

@@ -2,17 +2,23 @@ package io.paddock.server.admin;
 
 import java.util.OptionalLong;
 
-/** Moves the leadership and clients away from a server. Implemented by the runtime. Thread-safe; a call blocks for a few seconds at most. */
+/**
+ * Moves the leadership and the clients away from a server, so that an operator can work on it. Implemented by the runtime. Thread-safe; a
+ * call blocks for a few seconds at most.
+ */
 public interface Maintenance {
 
     /**
-     * The result of a drain.
+     * The result of {@link #drain}.
      *
      * @param transferFailure why the server could not transfer its leadership; null if it did, or was not the leader
      */
     record Drained(int connectionsClosed, String transferFailure) {}
 
-    /** Returns the id of the new leader. Without a successor, the leader chooses the first follower that is ready. */
+    /**
+     * Transfers the leadership, and returns the id of the new leader. If {@code successor} is empty, the leader chooses the first follower
+     * that is ready.
+     */
     long transferLeadership(OptionalLong successor) throws InterruptedException, MaintenanceFailure;
 
     /** Refuses sessions from now on, transfers the leadership, and closes all client connections. */
@@ -21,6 +27,6 @@ public interface Maintenance {
     /** Accepts sessions again. */
     void undrain() throws MaintenanceFailure;
 
-    /** Closes this percentage of the client connections, and returns their number. */
+    /** Closes this percentage of the client connections, and returns the number of closed connections. */
     int shed(int percent) throws InterruptedException, MaintenanceFailure;
 }

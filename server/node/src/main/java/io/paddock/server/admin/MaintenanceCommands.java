@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Validates the parameters of the AdminServer's {@link Maintenance} commands, and builds the fields of their responses. The names for
- * shedding match ZooKeeper's {@code shed_connections}. Thread-safe.
+ * Validates the parameters of the AdminServer's {@link Maintenance} commands, and builds the fields of their responses. The parameter and
+ * field names of {@code shed_connections} match those of ZooKeeper's command. Thread-safe.
  */
 public final class MaintenanceCommands {
 
@@ -39,9 +39,9 @@ public final class MaintenanceCommands {
         query.forEach((name, values) -> parameters.put(name, new ArrayList<>(values)));
         readBody(body, parameters);
         Call call = switch (command) {
-            case "transfer_leadership" -> transfer(take(parameters, SERVER_ID, Long.MAX_VALUE));
+            case "transfer_leadership" -> transfer(removeNumber(parameters, SERVER_ID, Long.MAX_VALUE));
             case "shed_connections" ->
-                shed((int) take(parameters, PERCENTAGE, 100)
+                shed((int) removeNumber(parameters, PERCENTAGE, 100)
                         .orElseThrow(() -> new IllegalArgumentException("Missing required parameter: " + PERCENTAGE)));
             case "drain" -> MaintenanceCommands::drain;
             case "undrain" -> MaintenanceCommands::undrain;
@@ -78,7 +78,7 @@ public final class MaintenanceCommands {
         }
     }
 
-    private static OptionalLong take(Map<String, List<String>> parameters, String name, long max) {
+    private static OptionalLong removeNumber(Map<String, List<String>> parameters, String name, long max) {
         List<String> values = parameters.remove(name);
         if (values == null) {
             return OptionalLong.empty();

@@ -25,7 +25,7 @@ public interface MemberView {
         return null;
     }
 
-    /** Returns null if this server is too busy to respond. */
+    /** Returns this server's last logged zxid, epochs and recovery state, or null if the server is too busy to respond. */
     default HistoryReport history() {
         return null;
     }
@@ -42,7 +42,7 @@ public interface MemberView {
 
     default void resetProposalSizes() {}
 
-    /** Returns the time span of the writes that this observer may be missing, or null if this server is not an observer. Never blocks. */
+    /** Returns how far, in ms, this observer may be behind the leader. Returns null if this server is not an observer. Never blocks. */
     default Long observerLagMs() {
         return null;
     }

@@ -4,15 +4,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The last lines of the four-letter command {@code peer}, in which a server describes itself. The console and the tools read them from
- * other servers.
+ * The last lines of the response to {@code peer}, a Paddock four-letter command in which a server describes itself. The web console and the
+ * tools read these lines from other servers.
  *
  * @param release see {@link Version#paddock}; null for a release that does not report it
  * @param admin null if the server has no AdminServer, or does not report it
- * @param adminRequests null if the client port does not accept admin requests
+ * @param adminRequests null if the client port does not accept AdminServer commands ({@link AdminRequest})
  * @param requests the number of requests completed since startup; -1 if it is not reported
- * @param micros the sum of their latencies
- * @param missingFile a data file that the server's next start needs and that has vanished; null if there is none
+ * @param micros the sum of the latencies of these requests, in microseconds
+ * @param missingFile the name of a deleted data file that the server needs for its next start; null if there is none
  */
 public record PeerFacts(
         String release,
@@ -58,7 +58,7 @@ public record PeerFacts(
         Matcher release = RELEASE.matcher(response);
         Matcher admin = ADMIN.matcher(response);
         Matcher requests = REQUESTS.matcher(response);
-        Matcher offer = ADMIN_REQUESTS.matcher(response);
+        Matcher adminRequestsLine = ADMIN_REQUESTS.matcher(response);
         Matcher missing = MISSING_FILE.matcher(response);
         boolean counted = requests.find();
         return new PeerFacts(
@@ -69,8 +69,8 @@ public record PeerFacts(
                                 Integer.parseInt(admin.group(2)),
                                 admin.group(3) != null)
                         : null,
-                offer.find() && Integer.parseInt(offer.group(2)) <= PORT_MAX
-                        ? new AdminRequests(offer.group(1), Integer.parseInt(offer.group(2)))
+                adminRequestsLine.find() && Integer.parseInt(adminRequestsLine.group(2)) <= PORT_MAX
+                        ? new AdminRequests(adminRequestsLine.group(1), Integer.parseInt(adminRequestsLine.group(2)))
                         : null,
                 counted ? Long.parseLong(requests.group(1)) : -1,
                 counted ? Long.parseLong(requests.group(2)) : 0,
@@ -78,7 +78,7 @@ public record PeerFacts(
                 missing.find() ? missing.group(1) : null);
     }
 
-    /** The line that reports a drain must stay last, because scripts of earlier releases expect it there. */
+    /** Formats the lines. The line that reports a drained server must be last, because the scripts of earlier releases expect it there. */
     String text() {
         StringBuilder text = new StringBuilder("Release: " + release + "\n");
         if (admin != null) {

@@ -2,7 +2,7 @@ package io.paddock.server.admin;
 
 import java.util.concurrent.TimeUnit;
 
-/** Allows one request per interval. Owned by the port's event loop. */
+/** Allows one request per interval. Owned by the event loop that handles the requests. */
 public final class RateLimit {
 
     private final long intervalNanos;

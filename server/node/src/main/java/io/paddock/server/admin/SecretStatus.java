@@ -5,16 +5,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A server's session secrets, as reported by the command {@code peer}. A secret appears as its fingerprint. ZooKeeper's way of computing
- * session passwords appears as {@code computed}.
+ * A server's session secrets, as reported by the four-letter command {@code peer}. A session secret is a key from
+ * {@code sessionSecretFile}, from which the server derives session passwords. The response names each secret by its fingerprint. The name
+ * {@code computed} means ZooKeeper's method, which computes a password from the session id alone.
  *
- * @param issued the secret that the server uses for new sessions; null if the server only accepts secrets
+ * @param issued the secret that the server uses for new sessions; null if the server uses none of its secrets for new sessions
  * @param accepted the accepted secrets, sorted, including the issued secret
  * @param sessions null if the server is not serving, or is too busy
  */
 public record SecretStatus(String issued, List<String> accepted, Sessions sessions) {
 
-    /** The numbers of sessions that began with a secret, and of all sessions. Only this server knows its local sessions. */
+    /**
+     * The numbers of global and local sessions. A session is protected if its password was derived from a secret when it was created. The
+     * local counts cover only the reporting server.
+     */
     public record Sessions(long globalProtected, long global, long localProtected, long local) {}
 
     private static final String NONE = "none";

@@ -36,7 +36,7 @@ public interface ServerView {
     /** Resets the statistics of each connection ({@code crst}). */
     void resetConnections();
 
-    /** Returns the sessions whose expiry this server decides. */
+    /** Returns the sessions that this server is responsible for expiring. */
     List<SessionView> sessions();
 
     /** Returns the timeouts in ms of all sessions of the ensemble, by session id. */
@@ -45,7 +45,7 @@ public interface ServerView {
     /** Returns the number of reconnects that this learner has asked its leader to confirm. */
     int pendingRevalidations();
 
-    /** Acts on a session, if the session has a connection to this server. */
+    /** Applies an operator's action to a session, if the session has a connection to this server. */
     void order(long session, SessionAction order);
 
     /** Returns the paths of the ephemeral znodes of each session that has any. */
@@ -70,23 +70,26 @@ public interface ServerView {
     /** Returns the ephemeral znodes and watches of these sessions, with at most {@code pathsMax} paths of each kind per session. */
     Map<Long, SessionResources> holdings(List<Long> sessions, int pathsMax);
 
-    /** Returns the session journal and the clients' load. Never blocks. */
+    /** Returns the interface for querying the session journal and the load of each client. Never blocks. */
     SessionSource sessionSource();
 
     /** Returns samples of the requests of the last minute. */
     ActivityView activity();
 
-    /** Returns null if there is no access policy. Never blocks. */
+    /** Returns the state of the access policy ({@code accessPolicyFile}), or null if there is none. Never blocks. */
     default PolicyView policyView() {
         return null;
     }
 
-    /** Returns null if there is no session secret. Blocks only if it has to count the sessions. */
+    /**
+     * Returns the state of the session secrets ({@code sessionSecretFile}), or null if there are none. Blocks only if it has to count the
+     * sessions.
+     */
     default SecretStatus secretStatus(boolean countSessions) {
         return null;
     }
 
-    /** Returns the name of a data file that the next start needs and that has vanished, or null. */
+    /** Returns the name of a deleted data file that the server needs for its next start, or null if there is none. */
     default String missingFile() {
         return null;
     }
@@ -94,7 +97,9 @@ public interface ServerView {
     /** Returns the largest subtrees, largest first, regardless of ACLs. The result can be a minute old, and can complete on any thread. */
     CompletableFuture<List<SubtreeView>> largestSubtrees();
 
-    /** Returns the tree's digests at the latest multiples of 128 zxids, oldest first. */
+    /**
+     * Returns the tree's most recent digests. The list is sorted oldest first. A digest is recorded at each zxid that is a multiple of 128.
+     */
     List<DigestHistory.Mark> digests();
 
     /** Returns the bytes of all files in {@code dataDir/version-2} and {@code dataLogDir/version-2}. */
@@ -132,7 +137,10 @@ public interface ServerView {
         RESET_STATISTICS
     }
 
-    /** A path counts once, however many connections watch it. A watch is a pair of a connection and a path. */
+    /**
+     * The numbers that {@code wchs} reports. A path counts once, however many connections watch it. A watch is a pair of a connection and a
+     * path.
+     */
     record WatchTotals(int connections, int paths, long watches) {}
 
     /** A session's ephemeral znodes, and its watches on this server. */

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The space metrics in readable form, for the command {@code used} and the console. The report names no znodes.
+ * The server's memory and disk usage in readable form, for the four-letter command {@code used} and the web console. The report names no
+ * znodes.
  *
- * <p>{@code zkServer.sh status} prints this text, and scripts search that output. So the text avoids "Mode", the roles, "running", "error" and "refused".
+ * <p>{@code zkServer.sh status} prints this text, and scripts search that output. So the text avoids "Mode", role names such as "leader",
+ * "running", "error" and "refused".
  *
  * @param restriction a sentence that says which writes fail for lack of space; null if no writes fail
  */
@@ -132,7 +134,10 @@ public record SpaceReport(List<Row> rows, String restriction) {
         return value(metrics, Metric.SPACE_REFUSES_GROWTH) == 1 ? cause(metrics).text() : null;
     }
 
-    /** The leader refuses growth when either the tree or the disks are full. So if the tree has space, the disks are the cause. */
+    /**
+     * The leader refuses writes that grow the tree when either the tree or the disks are full. So if the tree has space, the disks are the
+     * cause.
+     */
     private static Shortage cause(Metrics metrics) {
         long limitBytes = value(metrics, Metric.TREE_LIMIT_BYTES);
         boolean isTreeFull = limitBytes > 0 && value(metrics, Metric.TREE_BYTES) >= FULL_SHARE * limitBytes;
@@ -142,7 +147,8 @@ public record SpaceReport(List<Row> rows, String restriction) {
         } else if (isOwnDiskLow) {
             return Shortage.OWN_DISK;
         }
-        // An observer with a lower tree limit than the leader's cannot determine the cause from its own figures.
+        // If an observer has a lower tree limit than the leader has, the observer cannot determine the cause from its
+        // own figures.
         return isTreeFull ? Shortage.TREE_OR_OTHER_DISKS : Shortage.OTHER_DISKS;
     }
 

@@ -20,6 +20,6 @@ class ListingTest {
         WatchText.wchc(watches).forEachRemaining(pieces::add);
 
         assertThat(String.join("", pieces)).isEqualTo("0x1\n" + "\t/a\n".repeat(100_000) + "0x2\n0xff\n\t/b\n\n");
-        assertThat(pieces).allMatch(piece -> piece.length() < Listing.PIECE_CHARS + 10);
+        assertThat(pieces).allMatch(piece -> piece.length() < Listing.CHUNK_CHARS + 10);
     }
 }

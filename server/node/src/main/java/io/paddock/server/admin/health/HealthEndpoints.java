@@ -34,8 +34,8 @@ public final class HealthEndpoints implements WebPages {
     private static final String TEXT = "text/plain; charset=utf-8";
 
     /**
-     * A waiting scrape can outlive its connection, so the ports' limits do not bound the scrapes. This is half of the AdminServer's
-     * connection limit.
+     * The maximum number of waiting scrapes, which is half of the AdminServer's connection limit. A scrape keeps waiting even after its
+     * connection has closed, so the connection limits alone do not bound the number of scrapes.
      */
     private static final int SCRAPES_MAX = 32;
 
@@ -71,13 +71,13 @@ public final class HealthEndpoints implements WebPages {
             String path,
             Map<String, List<String>> parameters,
             Channel channel,
-            Executor port) {
-        return answer(request.method(), path, parameters, channel, port);
+            Executor eventLoop) {
+        return answer(request.method(), path, parameters, channel, eventLoop);
     }
 
-    /** The result completes on the port's thread. */
+    /** The result completes on the event loop of the HTTP port. */
     CompletableFuture<AdminHttpResponse> answer(
-            HttpMethod method, String path, Map<String, List<String>> parameters, Channel channel, Executor port) {
+            HttpMethod method, String path, Map<String, List<String>> parameters, Channel channel, Executor eventLoop) {
         if (!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
             return CompletableFuture.completedFuture(new BytesResponse(
                     HttpResponseStatus.METHOD_NOT_ALLOWED, Map.of("allow", "GET, HEAD"), new byte[0]));
@@ -86,7 +86,7 @@ public final class HealthEndpoints implements WebPages {
                 return CompletableFuture.completedFuture(unavailable(SCRAPES_MAX + " scrapes are already waiting."));
             }
             return scrape(Set.copyOf(parameters.getOrDefault("name[]", List.of())), channel)
-                    .whenCompleteAsync((answer, failure) -> scrapes.release(), port);
+                    .whenCompleteAsync((response, failure) -> scrapes.release(), eventLoop);
         }
         HealthSource.Status status = path.equals(LIVE)
                 ? source.liveness()

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds mass deletes by grouping the deletes that a session made without a long pause into a series. A recursive delete consists of many
- * transactions, and a restore needs the first one. Used by one thread at a time.
+ * Finds mass deletes in the transaction history. A series is a sequence of deletes that one session made without a long pause. A recursive
+ * delete consists of many transactions, and a user who wants to restore the subtree needs the zxid of the first one. A series is open while
+ * further deletes can be added to it. Used by one thread at a time.
  */
 public final class DeleteSeries {
 
@@ -24,8 +25,8 @@ public final class DeleteSeries {
     private static final int RECENT_CHARS_MAX = 256 << 10;
 
     /**
-     * Limits the estimated memory, because clients control the number of sessions and the path lengths. Above it, the idlest series is
-     * closed early.
+     * Limits the estimated memory, because clients control the number of sessions and the path lengths. Above the limit, the least recently
+     * extended series is closed early.
      */
     private static final int OPEN_BYTES_MAX = 16 << 20;
 
@@ -45,8 +46,8 @@ public final class DeleteSeries {
     private final Map<Object, Series> open = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * Recursive series rank highest. A queue consumer deletes more znodes than most mistakes do, but never a znode together with its
-     * children.
+     * The closed series, by rank. Recursive series rank highest, because length alone does not indicate a mistake. A queue consumer deletes
+     * more znodes than most accidental deletes do, but it never deletes a znode together with its children.
      */
     private final TreeSet<Series> ranked = new TreeSet<>(Comparator.comparing((Series series) -> series.recursive)
             .thenComparingLong(series -> series.deletes)

@@ -10,13 +10,16 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 
-/** The text of an export, in chunks that are dropped as they are sent. Filled by the search thread, and then owned by its receiver. */
+/**
+ * The export file of a subtree as it was before a given zxid. The text is stored in chunks, and each chunk is dropped when it is read. The
+ * history search thread fills this object, and then hands it to the thread that sends the response.
+ */
 final class ExportText implements Iterator<String> {
 
-    private static final int PIECE_CHARS = 64 << 10;
+    private static final int CHUNK_CHARS = 64 << 10;
 
-    private final ArrayDeque<String> pieces = new ArrayDeque<>();
-    private final StringBuilder piece = new StringBuilder();
+    private final ArrayDeque<String> chunks = new ArrayDeque<>();
+    private final StringBuilder chunk = new StringBuilder();
     private long charsLeft;
 
     ExportText(HistorySource source, Path path, long beforeZxid, long charsMax)
@@ -25,7 +28,7 @@ final class ExportText implements Iterator<String> {
         Tree tree = PastSubtree.rebuild(source, path, beforeZxid);
         long gapAfter = new HighestNumbers(tree, path, beforeZxid).raiseFrom(source);
         SubtreeExport.write(tree, path, gapAfter, line -> add(line, path));
-        pieces.add(piece.toString());
+        chunks.add(chunk.toString());
     }
 
     private void add(String line, Path path) {
@@ -36,20 +39,20 @@ final class ExportText implements Iterator<String> {
                     "The subtree " + path + " is too large for this server's memory. Restore its children one by one,"
                             + " or read the server's files with --dir.");
         }
-        if (piece.length() >= PIECE_CHARS) {
-            pieces.add(piece.toString());
-            piece.setLength(0);
+        if (chunk.length() >= CHUNK_CHARS) {
+            chunks.add(chunk.toString());
+            chunk.setLength(0);
         }
-        piece.append(line);
+        chunk.append(line);
     }
 
     @Override
     public boolean hasNext() {
-        return !pieces.isEmpty();
+        return !chunks.isEmpty();
     }
 
     @Override
     public String next() {
-        return pieces.remove();
+        return chunks.remove();
     }
 }

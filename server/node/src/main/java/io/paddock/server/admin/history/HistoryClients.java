@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Adds client details from the session journals to the {@linkplain HistoryFields fields} of a result page. The log has only the id of a
- * session, and the client may have been connected to any server. So the program that shows the page collects the journals.
+ * Adds the clients' addresses and identities to the {@linkplain HistoryFields fields} of a page of history results.
+ *
+ * <p>The transaction log has only session ids. The details are in the session journals, in which each server records the connections of its
+ * own clients. A client may have been connected to any server, so the program that shows the page collects the journals of all servers.
  */
 public final class HistoryClients {
 

@@ -20,13 +20,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
-/** Converts a page of changes to the fields of a JSON response. For binary data, it includes only the parts that changed. */
+/**
+ * Converts a page of znode changes from a history search to the fields of a JSON response. For binary data, it includes only the parts that
+ * changed.
+ */
 public final class HistoryFields {
 
-    /** The cause of a change until a session journal shows whether the session was closed or expired. */
+    /**
+     * The cause that is shown for an ephemeral znode that was deleted with its session. {@link HistoryClients} replaces it if a session
+     * journal shows whether the session was closed or expired.
+     */
     static final String SESSION_ENDED = "session_ended";
 
-    /** Values with more lines get only excerpts, because each line of a diff is a separate object on the heap. */
+    /**
+     * Values with more lines get only excerpts of the changed places instead of a full diff, because each line of a diff is a separate
+     * object on the heap.
+     */
     private static final int DIFF_LINES_MAX = 20_000;
 
     /** A page ends early once its diffs take this much heap. */

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads the parameters of a search. Every method throws {@link IllegalArgumentException} with a message for the user. */
+/** Reads the parameters of a history search. Every method throws {@link IllegalArgumentException} with a message for the user. */
 public final class HistoryParameters {
 
     public static final int DEFAULT_LIMIT = 100;

@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Searches the files of a running server, one search at a time, on a dedicated thread. The caller must check the authorization first.
+ * Searches the transaction logs and snapshots of a running server for past changes of znodes. It runs one search at a time, on a dedicated
+ * thread. The caller must check the authorization first.
  *
  * <p>Thread-safe, and no method blocks. A result can complete on any thread, and its failure is a {@link Refused}. Cancelling a result
  * stops its search.
@@ -84,7 +85,7 @@ public final class HistoryService {
     /** An export stays in the heap until its receiver has read it, so only one export is allowed at a time. */
     private final Semaphore exports = new Semaphore(1);
 
-    /** {@code logThread} runs a task when all transactions that it has received are in the log. */
+    /** {@code logThread} must run a task only after it has written all earlier transactions to the log. */
     public HistoryService(ServerConfig config, ServerView server, Executor logThread, Disk disk, long memoryBytes) {
         this.server = server;
         this.logThread = logThread;
@@ -170,13 +171,16 @@ public final class HistoryService {
         }
     }
 
-    /** Without a quorum, the tree may contain uncommitted transactions from the server's own log. */
+    /**
+     * Returns the last committed zxid. This requires a quorum, because otherwise the tree may contain uncommitted transactions from the
+     * server's own log.
+     */
     private long committedZxid() {
         requireQuorum();
         long zxid;
         try {
             zxid = server.status().lastZxid();
-        } catch (IllegalStateException unanswered) {
+        } catch (IllegalStateException timedOut) {
             throw new Refused(Refused.UNAVAILABLE, "The server is too busy to answer");
         }
         requireQuorum();
@@ -184,8 +188,8 @@ public final class HistoryService {
     }
 
     /**
-     * Waits for the log, because the other voters can commit a write before this server has logged it. The wait is limited, so that the
-     * older history can still be searched while the disk is stalled.
+     * Waits until the pending transactions are in the log, because the other voters can commit a write before this server has logged it.
+     * The wait is limited, so that the older history can still be searched while the disk is stalled.
      */
     private void awaitLog() {
         CountDownLatch logged = new CountDownLatch(1);

@@ -42,7 +42,7 @@ final class PasswordHashes {
         return "digest:" + (isHashOf(user, id.substring(colon + 1)) ? "(name hidden)" : user) + ":x";
     }
 
-    /** Tries every algorithm, because a log does not record which one its server used. */
+    /** Tries every algorithm, because the transaction log does not record which digest algorithm the server used. */
     private static boolean isHashOf(String text, String hash) {
         for (String algorithm : ALGORITHMS) {
             try {

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Pauses a search after each chunk of a file, for as long as the chunk took to process. The search then uses at most half of a core and
- * half of the disk's time, and slows down when clients need either. Owned by the search thread.
+ * Pauses a history search after each chunk of a file, for as long as the chunk took to process. The search then uses at most half of a core
+ * and half of the disk's time, and slows down when clients need either. Owned by the search thread.
  */
 final class SearchThrottle implements LongConsumer {
 
@@ -17,7 +17,7 @@ final class SearchThrottle implements LongConsumer {
     private final Future<?> result;
     private long resumedNanos = System.nanoTime();
 
-    /** The search ends when the result is cancelled. */
+    /** The search stops when the result is cancelled. */
     SearchThrottle(Future<?> result) {
         this.result = result;
     }

@@ -50,7 +50,7 @@ public final class TextDiff {
         return diff;
     }
 
-    /** Returns the diff with excerpts in place of the long lines that have changed. */
+    /** Returns the diff with each long changed line shortened to {@linkplain #excerpts excerpts} around the differences. */
     public static List<String> focus(List<String> diff) {
         List<String> focused = new ArrayList<>();
         for (int at = 0; at < diff.size(); ) {
@@ -121,7 +121,7 @@ public final class TextDiff {
 
     /** Returns one character for each line of the diff: a space, a minus or a plus. */
     private static String edits(int fromSize, int toSize, Equality equal) {
-        // reached[d][i] is the furthest line of the first text that d edits reach, of which i are deletions.
+        // reached[d][i] is the furthest line of the first text that can be reached with d edits, i of them deletions.
         List<int[]> reached = new ArrayList<>();
         long stepsLeft = 30_000 + 32L * fromSize;
         for (int d = 0; d <= EDITS_MAX && fromSize > 0 && toSize > 0 && stepsLeft > 0; d++) {

@@ -135,7 +135,7 @@ final class Bean implements DynamicMBean {
             if (attribute != null) {
                 try {
                     values.add(new Attribute(name, attribute.value().get()));
-                } catch (IllegalStateException unanswered) {
+                } catch (IllegalStateException unavailable) {
                     // The server is too busy, or is no longer serving.
                 }
             }

@@ -15,8 +15,9 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * Registers the MBeans of connections in an MBean server that {@link OnDemandBuilder} did not create, and keeps them up to date.
- * Such a server exists when an agent creates it before the main method runs, or when another builder is configured.
+ * Registers the MBeans of connections in a plain MBean server, and keeps them up to date. This is needed if {@link OnDemandBuilder} did not
+ * create the MBean server, which then cannot show these MBeans on demand. Such a server exists when an agent creates it before the main
+ * method runs, or when another builder is configured.
  *
  * <p>Owned by its own thread, which runs until the process exits.
  */
@@ -24,7 +25,10 @@ final class ConnectionMirror {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
-    /** The ratio of pause to work. With many connections the updates are less frequent, so that they use at most 5 % of a core. */
+    /**
+     * The pause after an update is at least this multiple of the time that the update took. With many connections the updates are less
+     * frequent, so that they use at most 5 % of a core.
+     */
     private static final int PAUSE_TO_WORK = 20;
 
     private final MBeanServer mbeanServer;

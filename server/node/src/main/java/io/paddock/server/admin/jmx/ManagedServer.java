@@ -48,12 +48,12 @@ public final class ManagedServer implements AutoCloseable {
     /** The cached result of {@link #connections}, or null if it has expired. */
     private final AtomicReference<Map<ObjectName, Supplier<Bean>>> cache = new AtomicReference<>();
 
-    /** @param words the four-letter commands, which reset the same statistics as JMX */
-    public ManagedServer(ServerConfig config, Metrics metrics, FourLetterWords words, ServerView server) {
+    /** @param fourLetterCommands the four-letter commands, which reset the same statistics as JMX */
+    public ManagedServer(ServerConfig config, Metrics metrics, FourLetterWords fourLetterCommands, ServerView server) {
         this.config = config;
         this.server = server;
         long startMs = System.currentTimeMillis();
-        serverBeans = new ServerBeans(config, metrics, words, server, startMs);
+        serverBeans = new ServerBeans(config, metrics, fourLetterCommands, server, startMs);
         memberBeans = config.ensemble() == null ? null : new MemberBeans(config, metrics, server, startMs);
         clients = new ClientBeans(server);
     }

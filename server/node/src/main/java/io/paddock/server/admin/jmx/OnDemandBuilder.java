@@ -33,7 +33,7 @@ public final class OnDemandBuilder extends MBeanServerBuilder {
         for (int i = 0; i < count; i++) {
             if (threads[i].getName().equals(PARENT_OF_AGENTS)) {
                 // The JVM loads the builder with the calling thread's context class loader, which the attach listener
-                // inherits. Without this, no tool could attach.
+                // inherits. If that loader could not find this class, no tool could attach.
                 threads[i].setContextClassLoader(OnDemandBuilder.class.getClassLoader());
                 System.setProperty(PROPERTY, OnDemandBuilder.class.getName());
                 return;

@@ -60,7 +60,7 @@ final class OnDemandServer implements InvocationHandler {
                 Object found = method.invoke(registered, arguments);
                 return mayMatchConnections(target) ? withConnections((Set<?>) found, target, method, arguments) : found;
             }
-            return method.invoke(isConnection(target) ? stage(target) : registered, arguments);
+            return method.invoke(isConnection(target) ? temporaryServer(target) : registered, arguments);
         } catch (InvocationTargetException thrown) {
             throw thrown.getCause();
         }
@@ -69,7 +69,7 @@ final class OnDemandServer implements InvocationHandler {
     private static Set<?> withConnections(Set<?> found, ObjectName pattern, Method method, Object[] arguments)
             throws ReflectiveOperationException, JMException {
         Set<Object> all = new HashSet<>(found);
-        all.addAll((Set<?>) method.invoke(stage(pattern), arguments));
+        all.addAll((Set<?>) method.invoke(temporaryServer(pattern), arguments));
         return all;
     }
 
@@ -95,27 +95,28 @@ final class OnDemandServer implements InvocationHandler {
      *
      * @param wanted a name, a pattern, or null for all connections
      */
-    private static MBeanServer stage(ObjectName wanted) throws JMException {
-        MBeanServer stage = new MBeanServerBuilder().newMBeanServer(BeanPath.DOMAIN, null, new MBeanServerDelegate());
+    private static MBeanServer temporaryServer(ObjectName wanted) throws JMException {
+        MBeanServer temporary =
+                new MBeanServerBuilder().newMBeanServer(BeanPath.DOMAIN, null, new MBeanServerDelegate());
         for (ManagedServer server : Registrations.servers()) {
             if (wanted != null && !wanted.isPattern()) {
-                register(stage, wanted, server.connection(wanted));
+                register(temporary, wanted, server.connection(wanted));
                 continue;
             }
             for (Map.Entry<ObjectName, Supplier<Bean>> connection :
                     server.connections().entrySet()) {
                 if (wanted == null || wanted.apply(connection.getKey())) {
-                    register(stage, connection.getKey(), connection.getValue());
+                    register(temporary, connection.getKey(), connection.getValue());
                 }
             }
         }
-        return stage;
+        return temporary;
     }
 
     /** @param connection null if no connection has that name */
-    private static void register(MBeanServer stage, ObjectName name, Supplier<Bean> connection) throws JMException {
-        if (connection != null && !stage.isRegistered(name)) {
-            stage.registerMBean(connection.get(), name);
+    private static void register(MBeanServer temporary, ObjectName name, Supplier<Bean> connection) throws JMException {
+        if (connection != null && !temporary.isRegistered(name)) {
+            temporary.registerMBean(connection.get(), name);
         }
     }
 }

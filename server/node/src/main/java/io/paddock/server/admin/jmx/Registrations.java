@@ -25,7 +25,7 @@ final class Registrations {
     /** For each MBean server, the registered names and the Paddock server that owns each name. */
     private static final Map<MBeanServer, Map<ObjectName, ManagedServer>> REGISTERED = new WeakHashMap<>();
 
-    /** False in an application that embeds the server, because the mirror's thread never exits. */
+    /** False in an application that embeds the server, because the thread of a {@link ConnectionMirror} never exits. */
     private static boolean mirrorsConnections;
 
     private Registrations() {}

@@ -18,10 +18,10 @@ final class ServerBeans {
 
     private final ServerConfig config;
     private final Metrics metrics;
-    private final FourLetterWords words;
+    private final FourLetterWords fourLetterCommands;
     private final ServerView server;
     private final long startMs;
-    private final Count slowForces;
+    private final Count slowFsyncs;
     private final Count authFailures;
     private final Count remoteWithoutTls;
     private final Count localWithoutTls;
@@ -45,13 +45,14 @@ final class ServerBeans {
         }
     }
 
-    ServerBeans(ServerConfig config, Metrics metrics, FourLetterWords words, ServerView server, long startMs) {
+    ServerBeans(
+            ServerConfig config, Metrics metrics, FourLetterWords fourLetterCommands, ServerView server, long startMs) {
         this.config = config;
         this.metrics = metrics;
-        this.words = words;
+        this.fourLetterCommands = fourLetterCommands;
         this.server = server;
         this.startMs = startMs;
-        this.slowForces = new Count(server::slowForces);
+        this.slowFsyncs = new Count(server::slowForces);
         this.authFailures = new Count(() -> gauge(Metric.AUTH_FAILED_COUNT).longValue());
         this.remoteWithoutTls =
                 new Count(() -> gauge(Metric.NON_MTLS_REMOTE_CONN_COUNT).longValue());
@@ -80,8 +81,8 @@ final class ServerBeans {
         addConfiguration(bean);
         addTunables(bean);
         addStatistics(bean);
-        addWithoutEffect(bean);
-        return bean.action("resetStatistics", words::resetStatistics)
+        addUnusedSettings(bean);
+        return bean.action("resetStatistics", fourLetterCommands::resetStatistics)
                 .action("resetLatency", () -> metrics.reset(Metric.LATENCY))
                 .action(
                         "resetMaxLatency",
@@ -133,8 +134,8 @@ final class ServerBeans {
                 .int64(
                         "TxnLogElapsedSyncTime",
                         () -> Math.max(0, metrics.sizes(Metric.FSYNCTIME).last()))
-                .int64("FsyncThresholdExceedCount", slowForces::now)
-                .action("resetFsyncThresholdExceedCount", slowForces::reset)
+                .int64("FsyncThresholdExceedCount", slowFsyncs::now)
+                .action("resetFsyncThresholdExceedCount", slowFsyncs::reset)
                 .int64("AuthFailedCount", authFailures::now)
                 .action("resetAuthFailedCount", authFailures::reset)
                 .int64("NonMTLSRemoteConnCount", remoteWithoutTls::now)
@@ -160,7 +161,7 @@ final class ServerBeans {
      * Adds the settings of ZooKeeper's queues and caches that Paddock does not have. They show ZooKeeper's defaults, so that programs that
      * read every attribute still find them.
      */
-    private void addWithoutEffect(Bean bean) {
+    private void addUnusedSettings(Bean bean) {
         boolean member = config.ensemble() != null;
         bean.int64("FlushDelay", () -> 0)
                 .int64("MaxWriteQueuePollTime", () -> 0)

@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Runs the admin command {@code access}, and may block. An invalid parameter causes an {@link IllegalArgumentException} with a message for
- * the user.
+ * Runs the admin command {@code access}, which reports on the access policy ({@code accessPolicyFile}). The command lists either the paths
+ * that clients have used or the requests that the policy has refused. It can also explain the decision for one request. It may block. An
+ * invalid parameter causes an {@link IllegalArgumentException} with a message for the user.
  */
 public final class AccessCommand {
     private static final int PATHS_PER_QUERY = 256;
@@ -174,7 +175,7 @@ public final class AccessCommand {
                 znode.openAcl());
     }
 
-    /** Evaluates one request as enforce mode would, ignoring the ACLs, and adds the reason for the decision. */
+    /** Evaluates one request as if the policy were enforced and not only audited, ignoring the ACLs, and adds the reason for the decision. */
     private static void explain(PolicyView view, Map<String, List<String>> parameters, Map<String, Object> fields) {
         List<AuthId> clientIdentities = parameters.getOrDefault("identity", List.of()).stream()
                 .flatMap(text -> identities(view, text))

@@ -8,12 +8,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The queries that the command {@code access} sends to the server's threads. Every method blocks until those threads respond. */
+/**
+ * The queries that the admin command {@code access} sends to the server's threads, to report on the access policy. Every method blocks
+ * until those threads respond.
+ */
 public interface PolicySource {
-    /** Returns one report for each event loop. */
+    /** Returns the requests that the policy check has observed, in one report per event loop. */
     List<PolicyGuard.Report> reports();
 
-    /** Returns the connected clients that the policy only audits, by session ID. */
+    /**
+     * Returns the connected clients in audit mode, by session ID. The policy records their violations, but does not refuse their requests.
+     */
     Map<Long, Subject> auditedSessions();
 
     Map<Long, ? extends Collection<String>> ephemerals();

@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The access policy that a server uses, as one line of {@code peer}.
+ * The access policy that a server uses, as reported in one line of the response to the four-letter command {@code peer}.
  *
- * @param reloadFailed true if the file has changed and cannot be used, so the server keeps this policy
+ * @param reloadFailed true if the policy file has changed and cannot be used, so the server keeps this policy
  */
 public record PolicyStatus(boolean enforced, String fingerprint, boolean reloadFailed) {
     private static final Pattern LINE =

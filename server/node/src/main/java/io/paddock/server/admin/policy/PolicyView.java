@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A server's access policy at one moment.
+ * A server's access policy at one moment. A policy can be enforced or only audited, and an enforced policy can still audit selected
+ * identities. An audit records the requests of clients without refusing them.
  *
- * @param reloadError why the file cannot be used now, or null
+ * @param reloadError why the policy file cannot be used now, or null
  * @param startedMs the wall-clock time when the mode or the audited identities last changed; usage is recorded only during an audit
  * @param changedMs when the grants or networks last changed, which clears the observed refusals
  * @param reports supplies one report per event loop, and blocks until the loops respond

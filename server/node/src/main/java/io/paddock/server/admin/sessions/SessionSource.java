@@ -10,7 +10,10 @@ import java.util.Set;
  */
 public interface SessionSource {
 
-    /** Returns the journal events of these sessions. For a single session, the result also includes the server's own events. */
+    /**
+     * Returns the events of these sessions from the session journal, in which the server records connections and expiries. For a single
+     * session, the result also includes the server's own events, such as pauses and elections.
+     */
     Excerpt excerpt(Set<Long> sessions);
 
     /** Returns the connected sessions, the busiest first. */

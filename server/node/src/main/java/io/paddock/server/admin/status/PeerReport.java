@@ -8,13 +8,14 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.history.HistoryReport;
 
 /**
- * The response to Paddock's {@code peer}. ZooKeeper reports only its ID and the members, in {@code conf}. A number is {@link ServerStatus#UNKNOWN}
- * if the server has not reported it.
+ * The parsed response to Paddock's four-letter command {@code peer}. For a ZooKeeper server, only the ID and the members are known, from
+ * the response to {@code conf}. A number is {@link ServerStatus#UNKNOWN} if the server has not reported it.
  *
  * @param members null if the server has not listed them
  * @param view null unless this is a Paddock server with a quorum; only the leader reports the number of voters
  * @param history null for a standalone server, ZooKeeper, and Paddock up to 1.0.0
- * @param hearsSecondEnsemble true if members with different data have recently reported to this server that they have a quorum
+ * @param hearsSecondEnsemble true if this server has recently detected a second ensemble. That means that some members have different data
+ *     and report a quorum of their own.
  * @param commandPath the AdminServer's {@code admin.commandURL}, or null for the default
  * @param policy null if the server reports no access policy
  * @param secret null if the server reports no session secret
@@ -33,7 +34,7 @@ public record PeerReport(
 
     public static final PeerReport NONE = StatusParser.peer("");
 
-    /** Returns the epoch of the last {@code paddock recover} that the server knows, or 0. */
+    /** Returns the epoch of the last recovery from quorum loss ({@code paddock recover}) that the server knows of, or 0. */
     public long recoveredEpoch() {
         return history == null ? 0 : Math.max(0, history.recoveredEpoch());
     }

@@ -8,7 +8,8 @@ import io.paddock.server.admin.Mode;
  *
  * @param isRunning true if the server has responded, even if it is not serving
  * @param reason why a Paddock server is not serving; otherwise empty
- * @param isPaddock send {@code peer} and {@code used} only if this is true, because ZooKeeper reads an unknown command as a packet length
+ * @param isPaddock true if the server runs Paddock. Send Paddock's commands {@code peer} and {@code used} only if this is true, because
+ *     ZooKeeper reads an unknown command as a packet length.
  * @param version such as {@code 3.9.5}, or null; Paddock reports the ZooKeeper version that it matches
  * @param zxid the last applied zxid
  */

@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the responses of ZooKeeper since 3.4 and of every Paddock release. It ignores what it does not understand, and never throws. Thread-safe.
+ * Parses the responses to status commands, from ZooKeeper since 3.4 and from every Paddock release. The four-letter commands {@code peer}
+ * and {@code used} exist only in Paddock. The parser ignores unknown text, and never throws. Thread-safe.
  */
 public final class StatusParser {
 
@@ -44,7 +45,7 @@ public final class StatusParser {
 
     private static final Pattern VERSION = Pattern.compile("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}");
 
-    /** Servers up to 1.1.0 can give this advice while they hold the only copy of some writes. */
+    /** Paddock up to 1.1.0 can advise the operator to initialize a server again, even if that server holds the only copy of some writes. */
     private static final Pattern UNSAFE_ADVICE = Pattern.compile(" \\(zkServer-initialize\\.sh --force [^)]*\\)");
 
     private StatusParser() {}

@@ -25,7 +25,10 @@ final class FaultTolerance {
         return failUntilLost(ensemble, active, byGroup).size() - 1;
     }
 
-    /** Returns the fewest voters whose failure breaks a majority or a single group. The voters with the highest weight are failed first. */
+    /**
+     * Returns the fewest voters whose failure breaks the quorum. The ensemble must have no groups, or only one. The voters with the highest
+     * weight are failed first.
+     */
     private static List<Long> fewestFailures(Ensemble ensemble, Set<Long> active) {
         List<List<Long>> heaviestFirst = ensemble.voters().stream()
                 .filter(active::contains)

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * @param <S> the caller's type for a server with its response
  * @param goal the leader's zxid
- * @param learners the first response of each follower and observer after the leader's
+ * @param learners for each follower and observer, its first response after the leader has responded
  * @param stuck the learners that have not reached the leader's zxid within {@link #CATCH_UP}; under load the zxids always differ for a moment
  */
 public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
@@ -31,18 +31,18 @@ public record Lag<S>(S leader, long goal, List<S> learners, List<S> stuck) {
      *
      * @param leader the leader's response, which must have just arrived
      */
-    public static <S> Lag<S> measure(S leader, List<S> servers, Function<S, ServerStatus> report, Query<S> askAgain)
+    public static <S> Lag<S> measure(S leader, List<S> servers, Function<S, ServerStatus> report, Query<S> query)
             throws InterruptedException {
         long goal = report.apply(leader).zxid();
         Predicate<S> isBehind = server -> isGoal(goal) && report.apply(server).zxid() < goal;
         long deadline = System.nanoTime() + CATCH_UP.toNanos();
-        List<S> learners = askAgain.ask(servers.stream()
+        List<S> learners = query.ask(servers.stream()
                 .filter(server -> report.apply(server).mode().isLearner())
                 .toList());
         List<S> behind = learners.stream().filter(isBehind).toList();
         while (!behind.isEmpty() && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_MS);
-            behind = askAgain.ask(behind).stream().filter(isBehind).toList();
+            behind = query.ask(behind).stream().filter(isBehind).toList();
         }
         return new Lag<>(leader, goal, learners, behind);
     }

@@ -65,7 +65,10 @@ public final class MemberComparison {
         return problems;
     }
 
-    /** True during an ordinary rolling change of one voter, in which scripts wait for HEALTHY between the restarts. */
+    /**
+     * True if the quorums of all reported member lists overlap. That is the case while a rolling restart adds or removes one voter. Such a
+     * difference must not count as a problem, because scripts wait for the verdict HEALTHY between the restarts.
+     */
     private static boolean quorumsOverlap(List<? extends SurveyedServer> members) {
         Set<Ensemble> lists = group(
                         members,
@@ -78,7 +81,7 @@ public final class MemberComparison {
         }
     }
 
-    /** Returns null if all servers that report the value agree. */
+    /** Describes which servers report which value. Returns null if all servers that report the value agree. */
     private static String differences(List<? extends SurveyedServer> members, Function<PeerReport, Object> value) {
         Map<Object, List<SurveyedServer>> groups =
                 group(members, member -> member.report().hasLeader() ? value.apply(member.peer()) : null);

@@ -76,27 +76,27 @@ public enum Outcome {
     }
 
     public static Outcome of(IOException failure) {
-        if (has(failure, TlsRequired.class)) {
+        if (hasCause(failure, TlsRequired.class)) {
             return TLS_REQUIRED;
-        } else if (has(failure, TlsProblem.class)) {
+        } else if (hasCause(failure, TlsProblem.class)) {
             return TLS_FAILED;
-        } else if (has(failure, UnknownHostException.class)) {
+        } else if (hasCause(failure, UnknownHostException.class)) {
             return UNKNOWN_HOST;
-        } else if (has(failure, ConnectException.class)) {
+        } else if (hasCause(failure, ConnectException.class)) {
             return REFUSED;
-        } else if (has(failure, TimeoutException.class)) {
+        } else if (hasCause(failure, TimeoutException.class)) {
             return TIMED_OUT;
         } else if (failure instanceof ConnectFailure) {
-            return has(failure, SocketTimeoutException.class) ? TIMED_OUT : NO_ROUTE;
-        } else if (has(failure, SocketTimeoutException.class)) {
+            return hasCause(failure, SocketTimeoutException.class) ? TIMED_OUT : NO_ROUTE;
+        } else if (hasCause(failure, SocketTimeoutException.class)) {
             return SILENT;
-        } else if (has(failure, SocketException.class) || has(failure, EOFException.class)) {
+        } else if (hasCause(failure, SocketException.class) || hasCause(failure, EOFException.class)) {
             return CLOSED;
         }
-        return has(failure, SSLException.class) ? TLS_FAILED : FAILED;
+        return hasCause(failure, SSLException.class) ? TLS_FAILED : FAILED;
     }
 
-    private static boolean has(Throwable failure, Class<? extends Throwable> kind) {
+    private static boolean hasCause(Throwable failure, Class<? extends Throwable> kind) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(kind::isInstance);
     }
 }

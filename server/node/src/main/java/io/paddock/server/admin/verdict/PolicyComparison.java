@@ -12,7 +12,9 @@ public final class PolicyComparison {
 
     private PolicyComparison() {}
 
-    /** Returns the problems; empty if no server has a policy. A server reports its policy only on the client port. */
+    /**
+     * Returns the problems; empty if no server has a policy. A server's policy is known only if the server was queried on its client port.
+     */
     public static List<String> problems(List<? extends SurveyedServer> members) {
         List<String> problems = new ArrayList<>();
         Map<String, String> serversByPolicy = new LinkedHashMap<>();

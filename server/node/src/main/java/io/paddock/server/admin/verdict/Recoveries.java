@@ -12,8 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Compares the recoveries that the servers report. An abandoned recovery attempt can have the highest epoch. So this class advises
- * discarding data only in favour of a recovery that was made to replace that data and is serving. Otherwise the operator must choose.
+ * Compares the recoveries that the servers report. A recovery is a run of {@code paddock recover}, which rebuilds an ensemble from one
+ * server's data after a quorum loss. It starts a new epoch. The voters from before the loss are called the usual voters, and the recovery
+ * is in progress until they have rejoined.
+ *
+ * <p>An abandoned recovery attempt can have the highest epoch, so the epoch does not show which data to keep. This class advises discarding
+ * data only if a recovery was made to replace that data, and the recovered servers are serving. Otherwise the operator must choose.
  */
 public record Recoveries(List<SurveyedServer> members) {
 
@@ -112,7 +116,10 @@ public record Recoveries(List<SurveyedServer> members) {
         return history == null ? null : history.progress();
     }
 
-    /** Release 1.2.0 reports no recovery state. The only sign of an unfinished recovery there is an ensemble with a single voter. */
+    /**
+     * Release 1.2.0 reports no recovery state. With that release, the only sign of an unfinished recovery is an ensemble with a single
+     * voter.
+     */
     private String nextStepOfEarlierRelease(Ensemble ensemble) {
         boolean isUnfinished = ensemble != null
                 && ensemble.voters().size() == 1
@@ -139,8 +146,8 @@ public record Recoveries(List<SurveyedServer> members) {
     }
 
     /**
-     * Returns the recovery whose data the server serves. ZooKeeper and release 1.0.0 report none, so it is inferred from the epoch of their
-     * zxid.
+     * Returns the recovery whose data the server serves. ZooKeeper and release 1.0.0 report no recovery, so for such a server it is
+     * inferred from the epoch of its zxid.
      */
     private RecoveryId servedBy(SurveyedServer server) {
         if (server.peer().history() != null) {

@@ -2,7 +2,7 @@ package io.paddock.server.admin.verdict;
 
 import java.util.Locale;
 
-/** A server's role, as far as the surveying machine can determine it. */
+/** A server's role, as far as the machine that queries the servers can determine it. */
 public enum Role {
     LEADER,
     FOLLOWER,
@@ -14,7 +14,7 @@ public enum Role {
     STARTING,
     /** The server's port refuses connections, or the leader has no connection to it. */
     DOWN,
-    /** The server has not responded. It may be running, but unreachable from the surveying machine. */
+    /** The server has not responded. It may be running, but unreachable from the querying machine. */
     UNREACHABLE,
     /** The server's client port is unknown. */
     UNKNOWN;

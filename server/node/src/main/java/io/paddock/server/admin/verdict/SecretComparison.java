@@ -12,8 +12,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Compares the servers' session secrets, and reports nothing if no server has one. Servers differ during each step of a rotation. That is a
- * problem only if a server would refuse a password that another server's clients hold.
+ * Compares the servers' session secrets, and reports nothing if no server has one. A session secret is a key from
+ * {@code sessionSecretFile}, from which a server derives session passwords. Without a secret, a server uses ZooKeeper's "computed"
+ * passwords, which depend only on the session id. A session is protected if a computed password cannot resume it.
+ *
+ * <p>The servers have different secrets while an operator rotates them. That is a problem only if one server would refuse the passwords
+ * that another server has issued.
  */
 public record SecretComparison(List<? extends SurveyedServer> members) {
 
@@ -108,7 +112,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         return List.copyOf(members.stream().filter(SecretComparison::isKnown).toList());
     }
 
-    /** Whether the server's secrets are known. A server reports them only on the client port. */
+    /** Whether the server's secrets are known. They are known only if the server was queried on its client port. */
     private static boolean isKnown(SurveyedServer member) {
         return secret(member) != null || (member.isServing() && member.clientAddress() != null);
     }

@@ -5,7 +5,7 @@ import io.paddock.server.admin.status.Space;
 import io.paddock.server.zab.history.HistoryReport;
 
 /**
- * One server in the status table. A method returns null if the value is unknown.
+ * One server in the table that {@code paddock status} prints. A method returns null if the value is unknown.
  *
  * @param role may come from other servers, if this server has not responded
  * @param lag the number of transactions by which the server is behind the leader; null if unknown
@@ -22,7 +22,10 @@ public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isSt
         return member.isRunning() || role == Role.STARTING;
     }
 
-    /** True if the response to {@code used} is missing. Every release that reports its release number also reports its heap there. */
+    /**
+     * True if the server should have responded to the four-letter command {@code used}, but has not. Every Paddock release that reports its
+     * release number also reports its heap usage in that response.
+     */
     boolean lacksUsage() {
         return member.isServing()
                 && member.peer().facts().release() != null

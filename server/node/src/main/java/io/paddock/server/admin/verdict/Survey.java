@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Extends the members' first responses with their lag, their space usage, and the leader's view. Used once, by one thread. */
+/**
+ * Collects the details for a health {@link Verdict}. It starts from the members' responses to {@code srvr} and to Paddock's {@code peer}.
+ * It adds each member's lag, its memory and disk usage, and whether the leader considers it in sync. Used once, by one thread.
+ */
 public final class Survey<S extends SurveyedServer> {
 
     /** Sends four-letter commands to servers that have a client address. Thread-safe. */
@@ -126,7 +129,7 @@ public final class Survey<S extends SurveyedServer> {
         Boolean inSync = view.get(member.id());
         if (Boolean.TRUE.equals(inSync)) {
             return ensemble == null || ensemble.isVoter(member.id()) ? Role.FOLLOWER : Role.OBSERVER;
-        } else if (isFollowed(member)) {
+        } else if (isNamedAsLeader(member)) {
             return Role.LEADER;
         } else if (inSync != null || (isRefused(member) && mayRefusingServersBeDown())) {
             return Role.DOWN;
@@ -136,25 +139,27 @@ public final class Survey<S extends SurveyedServer> {
 
     /**
      * Whether a refused connection should count as a server that is down. A refusal can also come from a firewall, or from a wrong guess of
-     * the port. That is the likely cause if some server is serving although the servers that have not refused lack a quorum or a leader.
+     * the port. Suppose that some server reports a quorum, but the servers that have not refused cannot form that quorum or include no
+     * leader. Then a refusing server must be running, and this method returns false.
      */
     private boolean mayRefusingServersBeDown() {
         if (ensemble == null || members.stream().noneMatch(Survey::hasQuorum)) {
             return true;
         }
         List<S> rest = members.stream().filter(member -> !isRefused(member)).toList();
-        boolean isLeaderKnown = members.stream().anyMatch(this::isFollowed);
+        boolean isLeaderKnown = members.stream().anyMatch(this::isNamedAsLeader);
         return ensemble.isQuorum(id -> rest.stream().anyMatch(member -> member.id() == id))
                 && rest.stream()
-                        .anyMatch(
-                                member -> isLeaderKnown ? isFollowed(member) : isLeader(member) || !member.isRunning());
+                        .anyMatch(member ->
+                                isLeaderKnown ? isNamedAsLeader(member) : isLeader(member) || !member.isRunning());
     }
 
     private static boolean hasQuorum(SurveyedServer member) {
         return member.report().mode().hasQuorum();
     }
 
-    private boolean isFollowed(S member) {
+    /** True if no server has responded as the leader, but a server with a quorum names this member as its leader. */
+    private boolean isNamedAsLeader(S member) {
         return members.stream().noneMatch(Survey::isLeader)
                 && members.stream()
                         .filter(Survey::hasQuorum)

@@ -7,7 +7,7 @@ import io.paddock.server.admin.status.ZooKeeperVersion;
 import java.net.URI;
 import java.util.List;
 
-/** One server, with its response to the survey. Immutable. */
+/** One server, with its response to the status queries of a health check (see {@link Survey}). Immutable. */
 public interface SurveyedServer {
 
     long UNKNOWN_ID = ServerStatus.UNKNOWN;
@@ -17,7 +17,7 @@ public interface SurveyedServer {
     /** Returns the {@code host:port} of its client port, or null if that is unknown. */
     String clientAddress();
 
-    /** Returns the AdminServer that the user has named for this server, or null. */
+    /** Returns the URL of the AdminServer that the user has named for this server, or null. */
     URI url();
 
     ServerStatus report();
@@ -28,7 +28,7 @@ public interface SurveyedServer {
     /** Returns a sentence that says why a server that was queried is not serving. */
     String problem();
 
-    /** Returns a sentence for each address that was left out for this server. */
+    /** Returns a sentence for each address of this server that was ignored, for example because it leads to another server. */
     List<String> remarks();
 
     /** Returns a name for messages, such as {@code server 2}. */
@@ -62,7 +62,7 @@ public interface SurveyedServer {
         return peer().facts().drained();
     }
 
-    /** ZooKeeper 3.4 has no command and no znode that lists the members. */
+    /** True if the server cannot report the ensemble's members. ZooKeeper 3.4 has no command and no znode that lists the members. */
     default boolean hidesMembers() {
         String version = report().version();
         return version != null && !ZooKeeperVersion.parse(version).revealsMembers();
@@ -80,7 +80,7 @@ public interface SurveyedServer {
 
     /** Returns the instance name that identifies the server's process, or null. */
     default String instance() {
-        PeerFacts.AdminRequests offer = peer().facts().adminRequests();
-        return offer == null ? null : offer.instance();
+        PeerFacts.AdminRequests adminRequests = peer().facts().adminRequests();
+        return adminRequests == null ? null : adminRequests.instance();
     }
 }

@@ -62,8 +62,8 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                             + ". Check --server, and their server.N lines.",
                     problems);
         }
-        // This comes after the checks above, because its advice to restart servers is not safe while two ensembles
-        // exist.
+        // This comparison comes after the checks above, because its advice to restart servers is not safe while two
+        // ensembles exist.
         problems.addAll(MemberComparison.disagreements(members));
         Margin margin = margin(rows, ensemble, problems);
         Space full = active.stream()
@@ -133,10 +133,10 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
                 row -> row.role().isActive()
                         && row.role() != Role.OBSERVER
                         && ensemble.isVoter(row.member().id()));
-        List<ServerRow> unseen = select(
+        List<ServerRow> unknownVoters = select(
                 rows,
                 row -> row.role().isUncertain() && ensemble.isVoter(row.member().id()));
-        boolean isLowerBound = !unseen.isEmpty();
+        boolean isLowerBound = !unknownVoters.isEmpty();
         int tolerated = FaultTolerance.of(ensemble, inSync);
         String voters = (isLowerBound ? "At least " : "") + inSync.size() + " of "
                 + ensemble.voters().size()
@@ -150,7 +150,7 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
             return new Margin(
                     null,
                     (tolerated < 0 ? "The ensemble has a quorum. " : "") + voters
-                            + "Whether another server may fail is unknown. The state of " + names(unseen)
+                            + "Whether another server may fail is unknown. The state of " + names(unknownVoters)
                             + " cannot be seen from here.");
         } else if (tolerated == 0) {
             return new Margin(0, voters + indispensable(rows, ensemble, inSync));
@@ -240,11 +240,11 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
     private static String failure(ServerRow row) {
         SurveyedServer member = row.member();
         String problem = member.problem() + (member.problem().endsWith(".") ? "" : ".");
-        boolean isElsewhere = row.role().isActive() && member.outcome() == Outcome.REFUSED;
+        boolean listensElsewhere = row.role().isActive() && member.outcome() == Outcome.REFUSED;
         return member.clientAddress() == null
                 ? problem
                 : problem + " "
-                        + (isElsewhere
+                        + (listensElsewhere
                                 ? "Add the address that its clients use to --server, or open the firewall."
                                 : member.outcome().remedy());
     }
