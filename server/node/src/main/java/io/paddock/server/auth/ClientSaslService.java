@@ -75,8 +75,9 @@ public final class ClientSaslService {
     }
 
     /**
-     * True if this server uses DIGEST-MD5, whose tokens are text, and the token belongs to GSSAPI or PLAIN. The JDK responds to any first
-     * token with its challenge. The client then gives up or continues unauthenticated, and the server sees no failure.
+     * True if this server uses DIGEST-MD5, whose tokens are text, and the token belongs to GSSAPI or PLAIN. The caller needs this check
+     * because the JDK responds to any first token with a DIGEST-MD5 challenge. The client then gives up or continues unauthenticated, and
+     * the server sees no failure.
      */
     public boolean isOfAnotherMechanism(byte[] token) {
         return setup != null

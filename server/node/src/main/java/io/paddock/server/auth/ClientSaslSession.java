@@ -54,11 +54,11 @@ public final class ClientSaslSession {
             if (exchange == null) {
                 exchange = setup.begin();
             }
-            byte[] answer = exchange.answer(token);
+            byte[] responseToken = exchange.answer(token);
             if (!exchange.isComplete()) {
-                return new Step(ErrorCode.OK, answer, existing, null);
+                return new Step(ErrorCode.OK, responseToken, existing, null);
             }
-            return new Step(ErrorCode.OK, answer, identities.withSasl(existing, exchange.id()), null);
+            return new Step(ErrorCode.OK, responseToken, identities.withSasl(existing, exchange.id()), null);
         } catch (SaslException refused) {
             exchange = null;
             failures.increment();

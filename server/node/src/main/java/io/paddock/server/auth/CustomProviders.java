@@ -105,7 +105,7 @@ public final class CustomProviders {
         return Set.copyOf(byScheme.keySet());
     }
 
-    /** The scheme may be null. */
+    /** Returns true if a custom provider handles this scheme. The scheme may be null. */
     public boolean has(String scheme) {
         return byScheme.containsKey(scheme);
     }
@@ -117,7 +117,8 @@ public final class CustomProviders {
 
     /**
      * Calls the provider of a scheme for which {@link #has} is true. Returns at once. The future completes within the time limit, on any
-     * thread, and never exceptionally. Its outcome is {@code CLOSED} if the provider could not decide.
+     * thread, and never exceptionally. If the provider could not decide, the outcome is {@code CLOSED}, which means that the connection
+     * should be closed so that the client retries.
      *
      * @param credentials may be null
      * @param identities the client's identities so far

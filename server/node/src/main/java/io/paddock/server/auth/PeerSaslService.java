@@ -29,19 +29,20 @@ public final class PeerSaslService {
 
     private final PeerSaslConfig config;
     private final long renewalPauseMs;
-    /** The login for outgoing connections; null if this server does not authenticate to other servers. */
-    private final JaasLogin own;
+    /** The JAAS login for outgoing connections; null if this server does not authenticate to other servers. */
+    private final JaasLogin outgoingLogin;
 
     private final SaslAcceptor acceptor;
     /** The wall-clock time at which the Kerberos ticket is next due for renewal. Guarded by this. */
     private long renewalMs;
 
-    private PeerSaslService(PeerSaslConfig config, long renewalPauseMs, JaasLogin own, SaslAcceptor acceptor) {
+    private PeerSaslService(
+            PeerSaslConfig config, long renewalPauseMs, JaasLogin outgoingLogin, SaslAcceptor acceptor) {
         this.config = config;
         this.renewalPauseMs = renewalPauseMs;
-        this.own = own;
+        this.outgoingLogin = outgoingLogin;
         this.acceptor = acceptor;
-        this.renewalMs = own == null ? Long.MAX_VALUE : own.renewalMs();
+        this.renewalMs = outgoingLogin == null ? Long.MAX_VALUE : outgoingLogin.renewalMs();
     }
 
     /**
@@ -62,33 +63,33 @@ public final class PeerSaslService {
     private static PeerSaslService tryOpen(
             PeerSaslConfig config, long renewalPauseMs, Supplier<Collection<String>> hosts) throws LoginException {
         JaasSection section = section(config.othersSection(), "quorum.auth.server.saslLoginContext");
-        JaasLogin accepting = JaasLogin.openToAccept(section, PeerSaslService::logCannotAccept);
-        if (!accepting.isKerberos() && section.users().isEmpty()) {
+        JaasLogin incomingLogin = JaasLogin.openToAccept(section, PeerSaslService::logCannotAccept);
+        if (!incomingLogin.isKerberos() && section.users().isEmpty()) {
             logCannotAccept(ClientSaslSetup.noUsers(section));
         }
         SaslAcceptor acceptor = new SaslAcceptor(
-                accepting,
+                incomingLogin,
                 PROTOCOL,
                 DIGEST_REALM,
                 section.users(),
-                memberCheck(accepting, hosts, config.officialHosts()));
-        JaasLogin own = config.logsIn()
+                memberCheck(incomingLogin, hosts, config.officialHosts()));
+        JaasLogin outgoingLogin = config.logsIn()
                 ? JaasLogin.open(section(config.ownSection(), "quorum.auth.learner.saslLoginContext"))
                 : null;
-        PeerSaslService logins = new PeerSaslService(config, renewalPauseMs, own, acceptor);
+        PeerSaslService service = new PeerSaslService(config, renewalPauseMs, outgoingLogin, acceptor);
         try {
             acceptor.begin(); // Detects now any error that would fail every server.
         } catch (SaslException unusable) {
             logCannotAccept(SaslFailure.reason(unusable));
         }
         try {
-            if (own != null) {
-                logins.dial("localhost");
+            if (outgoingLogin != null) {
+                service.dial("localhost");
             }
         } catch (SaslException unusable) {
             LOG.error("This server cannot authenticate to other servers: {}", SaslFailure.reason(unusable));
         }
-        return logins;
+        return service;
     }
 
     private static void logCannotAccept(String reason) {
@@ -109,8 +110,8 @@ public final class PeerSaslService {
 
     /** Returns the check for accepted names. Any Kerberos user can get a ticket, so a principal is accepted only if it names a member's host. */
     private static UnaryOperator<String> memberCheck(
-            JaasLogin accepting, Supplier<Collection<String>> hosts, boolean canonicalize) {
-        if (!accepting.isKerberos()) {
+            JaasLogin incomingLogin, Supplier<Collection<String>> hosts, boolean canonicalize) {
+        if (!incomingLogin.isKerberos()) {
             return user -> user;
         }
         return principal -> {
@@ -140,7 +141,7 @@ public final class PeerSaslService {
 
     /** True if this server authenticates on its outgoing connections. */
     public boolean logsIn() {
-        return own != null;
+        return outgoingLogin != null;
     }
 
     /** True if this server refuses servers that do not authenticate. */
@@ -150,17 +151,17 @@ public final class PeerSaslService {
 
     /** Starts the SASL exchange on an outgoing connection to the server at this host. */
     public SaslInitiator dial(String host) throws SaslException {
-        if (config.fipsMode() && !own.isKerberos()) {
+        if (config.fipsMode() && !outgoingLogin.isKerberos()) {
             throw new SaslException("fips-mode=true forbids DIGEST-MD5, which "
-                    + own.section().where() + " uses. Set fips-mode=false, or use Kerberos");
+                    + outgoingLogin.section().where() + " uses. Set fips-mode=false, or use Kerberos");
         }
         renewTicketIfDue();
         String principal = config.servicePrincipal();
-        String of = principal.endsWith("/" + HOST)
+        String targetPrincipal = principal.endsWith("/" + HOST)
                 ? principal.substring(0, principal.length() - HOST.length())
                         + (config.officialHosts() ? canonicalName(host) : host).toLowerCase(Locale.ROOT)
                 : principal;
-        return SaslInitiator.begin(own, PROTOCOL, DIGEST_REALM, of);
+        return SaslInitiator.begin(outgoingLogin, PROTOCOL, DIGEST_REALM, targetPrincipal);
     }
 
     /** Starts the SASL exchange on an incoming connection from another server. */
@@ -174,8 +175,8 @@ public final class PeerSaslService {
             return;
         }
         try {
-            own.renew();
-            renewalMs = own.renewalMs();
+            outgoingLogin.renew();
+            renewalMs = outgoingLogin.renewalMs();
         } catch (LoginException refused) {
             renewalMs = nowMs + renewalPauseMs;
             LOG.warn(

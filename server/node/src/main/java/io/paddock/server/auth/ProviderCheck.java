@@ -64,7 +64,10 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
         return Keys.AUTH_PROVIDER + name + "=" + className;
     }
 
-    /** Names the class in a message. A key with a dot may be an option whose provider is commented out, so its value may be a secret. */
+    /**
+     * Returns the text that identifies the provider in a message, usually its class name. A key with a dot may be an option of a provider
+     * that is commented out. The value of such a key may be a secret, so it is not shown.
+     */
     public String subject() {
         return verdict == Verdict.MISSING && name.contains(".")
                 ? "the value of " + Keys.AUTH_PROVIDER + name + " (an option without its provider, or a class name)"
@@ -101,7 +104,8 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
             problem = "the class is not on the class path. Put its jar into lib. If the class was written for"
                     + " ZooKeeper, port it first: see " + PORTING;
         } catch (LinkageError e) {
-            // The usual case for a ZooKeeper provider, because the distribution lacks its interface.
+            // The usual case for a ZooKeeper provider, because Paddock's distribution does not contain ZooKeeper's
+            // interface.
             if (ZOOKEEPER_AUTH.matcher(String.valueOf(e.getMessage())).find()) {
                 verdict = Verdict.ZOOKEEPER_INTERFACE;
             }
@@ -124,7 +128,10 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
                 .findFirst();
     }
 
-    /** An application that embeds the server may have ZooKeeper's jar, and then such a class loads. */
+    /**
+     * True if the class extends or implements one of ZooKeeper's authentication types. Such a class can be loaded if an application embeds
+     * the server and also has ZooKeeper's jar.
+     */
     private static boolean extendsZooKeeper(Class<?> type) {
         return type != null
                 && (ZOOKEEPER_AUTH.matcher(type.getName()).lookingAt()

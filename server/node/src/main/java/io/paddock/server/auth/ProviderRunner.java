@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls one custom provider on dedicated threads, and bounds the time, threads and memory that the provider can use. Thread-safe.
+ * Calls one custom authentication provider on dedicated threads, and bounds the time, threads and memory that the provider can use.
+ * Thread-safe.
  *
  * <p>A ZooKeeper client never recovers from {@code AuthFailed}. So a failure that may be temporary, such as a timeout, only closes the
  * connection. The client then keeps its session, reconnects and authenticates again.
@@ -52,11 +53,11 @@ final class ProviderRunner {
     /** Counts one kind of failure, and logs it at most once in 10 s. */
     private final class Failures {
         private final LongAdder count = new LongAdder();
-        private final LogLimiter repetition = new LogLimiter();
+        private final LogLimiter logLimiter = new LogLimiter();
 
         void add(InetAddress client, String reason, Throwable cause) {
             count.increment();
-            String suffix = repetition.tryLog(System.nanoTime());
+            String suffix = logLimiter.tryLog(System.nanoTime());
             if (suffix != null) {
                 LOG.warn(
                         "Client " + client.getHostAddress() + " failed to authenticate with scheme " + scheme + ": "
@@ -129,9 +130,9 @@ final class ProviderRunner {
         AuthRequest request = new AuthRequest(credentials, client, certificates);
         CompletableFuture<Result> result = new CompletableFuture<>();
         FutureTask<Boolean> call = new FutureTask<>(() -> result.complete(callProvider(request, identities)));
-        // The call and the timeout race, and only the winner is counted. These stages are attached first, so the caller
-        // does not run them.
-        CompletableFuture<Decision> decision = result.handle((answer, timeout) -> {
+        // The call and the timeout race to complete the result, and only the first outcome is counted. These stages are
+        // attached before either starts, so that they never run on the calling thread.
+        CompletableFuture<Decision> decision = result.handle((outcome, timeout) -> {
                     pendingBytes.release(bytes);
                     if (timeout != null) {
                         call.cancel(true);
@@ -140,13 +141,13 @@ final class ProviderRunner {
                                 "the provider did not answer within " + timeoutMs + " ms (authProviderTimeoutMs)";
                         delays.add(client, reason, null);
                         return Decision.closed(identities);
-                    } else if (answer.kind != null) {
-                        answer.kind.add(client, answer.reason, answer.cause);
+                    } else if (outcome.kind != null) {
+                        outcome.kind.add(client, outcome.reason, outcome.cause);
                     }
-                    return answer.decision;
+                    return outcome.decision;
                 })
                 .exceptionally(unprintable ->
-                        Decision.refused(identities)); // Logging calls the methods of the provider's exception.
+                        Decision.refused(identities)); // Logging the provider's exception can itself throw.
         var unused = result.orTimeout(timeoutMs, MILLISECONDS);
         threads.execute(call);
         return decision;
@@ -155,7 +156,10 @@ final class ProviderRunner {
     /** The outcome of a call. After a success, all components except the decision are null. */
     private record Result(Decision decision, Failures kind, String reason, Throwable cause) {}
 
-    /** Runs on a provider thread. The returned list may be implemented by the provider too, so no other thread reads it. */
+    /**
+     * Runs on a provider thread. The list that the provider returns may have its own implementation, which could block or throw, so only
+     * this thread reads it.
+     */
     private Result callProvider(AuthRequest request, List<AuthId> identities) {
         try {
             List<String> ids = provider.authenticate(request);

@@ -129,7 +129,8 @@ public final class SaslExchange {
             if (user == null) {
                 return SaslFailure.reason(refused);
             } else if (login.isKerberos()) {
-                // The ticket was valid. Only quorum authentication refuses a principal after that.
+                // The ticket was valid. A principal with a valid ticket is refused only in authentication between
+                // servers.
                 return "principal " + SaslFailure.shown(user) + " is not a server of this ensemble; expected"
                         + " name/host@REALM with the host of a server.N line (see kerberos.canonicalizeHostNames)";
             }
