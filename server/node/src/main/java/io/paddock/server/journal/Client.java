@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The client's end of one connection.
+ * The client of one connection, as recorded in the session journal.
  *
  * @param address such as {@code 10.0.0.7:51234}
  * @param identities such as {@code digest:alice}; they contain no password or hash

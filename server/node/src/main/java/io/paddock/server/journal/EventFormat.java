@@ -22,9 +22,9 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes an event as one line of a file: 8 hexadecimal digits of CRC-32C over the rest of the line, a space, 16 hexadecimal digits of the
- * session id, a space, and a JSON object. The id lets a search skip the lines of other sessions. After any corruption, a reader can resume
- * at the next line.
+ * Encodes a {@link JournalEvent} as one line of a journal file. The line has three fields, separated by spaces. The first is the CRC-32C of
+ * the rest of the line, in 8 hexadecimal digits. The second is the session id, in 16 hexadecimal digits. The third is a JSON object. The id
+ * lets a search skip the lines of other sessions. After any corruption, a reader can resume at the next line.
  */
 final class EventFormat {
 

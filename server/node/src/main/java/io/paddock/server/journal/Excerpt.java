@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The events of some sessions in one server's journal.
+ * The events of some sessions in one server's session journal (see {@link Journal}).
  *
  * @param events in the order in which they were recorded
  * @param beginMs the time at which the journal begins; {@link #NEVER} if it is empty
- * @param corruptLines lines and files that could not be read; they may belong to any session
- * @param omittedEvents the number of events left out from the middle of sessions that have too many
+ * @param corruptLines the number of lines and files that could not be read; they may belong to any session
+ * @param omittedEvents the number of events left out; if a session has too many events, only its first and its latest events are included
  * @param live null unless the excerpt came from a running server
  */
 public record Excerpt(List<JournalEvent> events, long beginMs, long corruptLines, long omittedEvents, Live live) {
 
-    /** The ids of one request must fit into the AdminServer's request line. */
+    /** The maximum number of sessions per request. Their ids must fit into the AdminServer's request line. */
     public static final int SESSIONS_MAX = 200;
 
     public static final long NEVER = Long.MAX_VALUE;

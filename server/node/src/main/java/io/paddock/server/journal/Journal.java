@@ -17,8 +17,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Queues events, and writes them in batches. It drops an event if the queue is full, if the {@link WriteBudget} is spent, or if the disk is
- * low on space or fails. A {@link Dropped} event then records the loss.
+ * The session journal, in which a server records its clients' connections and its own pauses and leader changes. Operators use it to find
+ * out why a session expired.
+ *
+ * <p>This class queues events, and writes them in batches. It drops an event if the queue is full, if the {@link WriteBudget} is spent, or
+ * if the disk is low on space or fails. A {@link Dropped} event then records the loss.
  *
  * <p>Any thread may call {@link #record}, which never blocks. The other methods use the disk, one thread at a time.
  */
@@ -49,7 +52,7 @@ public final class Journal {
     /** The events that did not fit into the queue since the last batch; null if all events fit. */
     private final AtomicReference<Dropped> overflow = new AtomicReference<>();
 
-    /** The loss that has not been written to the files yet, or null. */
+    /** The record of dropped events that has not been written to the files yet, or null. */
     private Dropped unwrittenLoss;
 
     private long lossDueNanos;
@@ -92,7 +95,7 @@ public final class Journal {
     public synchronized void flush() {
         long nowNanos = nanos.getAsLong();
         List<byte[]> lines = new ArrayList<>();
-        Dropped ifLost = null;
+        Dropped lossIfWriteFails = null;
         Dropped excess = overflow.getAndSet(null);
         for (int left = queue.size(); left > 0; left--) {
             JournalEvent event = queue.remove();
@@ -102,7 +105,7 @@ public final class Journal {
                 byte[] line = EventFormat.line(event);
                 account.budget.spend(line.length);
                 lines.add(line);
-                ifLost = sum(ifLost, lossOf(event));
+                lossIfWriteFails = sum(lossIfWriteFails, lossOf(event));
             } else {
                 excess = sum(excess, lossOf(event));
             }
@@ -115,13 +118,13 @@ public final class Journal {
         }
         String failure = lines.isEmpty() ? null : tryAppend(lines);
         if (failure != null) {
-            onLost(ifLost, failure);
+            onLost(lossIfWriteFails, failure);
         } else if (writesLoss) {
             unwrittenLoss = null;
         }
     }
 
-    /** Like {@link #flush}, but also writes the latest losses at once. */
+    /** Like {@link #flush}, but also writes the pending {@link Dropped} event without waiting for its interval. */
     public synchronized void flushForStop() {
         lossDueNanos = nanos.getAsLong();
         flush();

@@ -3,10 +3,10 @@ package io.paddock.server.journal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One entry of a server's journal. Immutable. Times are ms since 1970, by that server's clock. */
+/** One entry of a server's session {@link Journal}. Immutable. Times are ms since 1970, by that server's clock. */
 public sealed interface JournalEvent permits SessionEvent, ServerEvent {
 
-    /** Each priority has its own budget, so that a storm of connections cannot displace the events that explain an expiry. */
+    /** Each priority has its own {@link WriteBudget}, so that a storm of connections cannot displace the events that explain an expiry. */
     enum Priority {
         /** Connections, authentications and orderly closes. */
         ROUTINE,

@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files {@code dataDir/session-journal/journal.N}. Lines go to the file with the highest number, and the oldest files are deleted to
- * stay within the size limit. Nothing is synced to disk.
+ * The files of the session {@link Journal}, {@code dataDir/session-journal/journal.N}. Lines go to the file with the highest number, and
+ * the oldest files are deleted to stay within the size limit. Nothing is synced to disk.
  *
  * <p>Each append lists the directory again, so an operator may delete any file at any time. One thread at a time may append.
  */
@@ -67,19 +67,19 @@ public record JournalFiles(Path dataDir, long bytesMax) {
         if (!Files.isDirectory(directory())) {
             Files.createDirectory(directory(), PrivateFiles.directoryAttributes(dataDir));
         }
-        ByteArrayOutputStream piece = new ByteArrayOutputStream();
+        ByteArrayOutputStream batch = new ByteArrayOutputStream();
         for (byte[] line : lines) {
-            if (piece.size() + line.length > EventFormat.LINE_BYTES_MAX) {
-                appendPiece(piece);
-                piece.reset();
+            if (batch.size() + line.length > EventFormat.LINE_BYTES_MAX) {
+                appendBatch(batch);
+                batch.reset();
             }
-            piece.writeBytes(line);
+            batch.writeBytes(line);
         }
-        appendPiece(piece);
+        appendBatch(batch);
     }
 
-    private void appendPiece(ByteArrayOutputStream piece) throws IOException {
-        long bytes = piece.size() + 1L; // One extra byte, for the line feed after a torn line.
+    private void appendBatch(ByteArrayOutputStream batch) throws IOException {
+        long bytes = batch.size() + 1L; // One extra byte, for the line feed after an incomplete line.
         NavigableMap<Long, Path> files = list(dataDir);
         long number = files.isEmpty() ? 1 : files.lastKey();
         Path newest = files.get(number);
@@ -90,8 +90,8 @@ public record JournalFiles(Path dataDir, long bytesMax) {
         deleteOldest(files, bytesMax - bytes);
         Path file = directory().resolve(PREFIX + number);
         try (SeekableByteChannel channel = Files.newByteChannel(file, APPENDING, PrivateFiles.fileAttributes(file))) {
-            endTornLine(channel);
-            piece.writeTo(Channels.newOutputStream(channel));
+            terminateIncompleteLine(channel);
+            batch.writeTo(Channels.newOutputStream(channel));
         }
     }
 
@@ -107,8 +107,8 @@ public record JournalFiles(Path dataDir, long bytesMax) {
         }
     }
 
-    /** Leaves the channel at the end of the file. */
-    private static void endTornLine(SeekableByteChannel channel) throws IOException {
+    /** Appends a line feed if the last line is incomplete, as after a crash. Leaves the channel at the end of the file. */
+    private static void terminateIncompleteLine(SeekableByteChannel channel) throws IOException {
         if (channel.size() > 0) {
             ByteBuffer last = ByteBuffer.allocate(1);
             channel.position(channel.size() - 1).read(last);

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Searches the files of a journal for the events of some sessions, in one pass. The server may be writing the files meanwhile. Memory use
- * depends on the number of sessions, not on the size of the files. Owned by the calling thread.
+ * Searches the files of a session {@link Journal} for the events of some sessions, in one pass. The server may be writing the files
+ * meanwhile. Memory use depends on the number of sessions, not on the size of the files. Owned by the calling thread.
  */
 public final class JournalReader {
 
@@ -38,7 +38,7 @@ public final class JournalReader {
     private final Map<Long, ArrayDeque<Numbered>> newest = new HashMap<>();
     private final byte[] line = new byte[EventFormat.LINE_BYTES_MAX];
 
-    /** May exceed the buffer by 1, which marks a line as too long. */
+    /** The length of the current line. The buffer size plus 1 marks a line that is too long. */
     private int lineLength;
 
     private long eventsRead;
@@ -51,7 +51,10 @@ public final class JournalReader {
         this.newestMax = Math.max(SESSION_EVENTS_MIN, SESSION_EVENTS / Math.max(1, sessions.size())) - FIRST_EVENTS;
     }
 
-    /** A missing, unreadable or corrupt journal gives an empty or partial result. A search for one session includes the server's own events. */
+    /**
+     * Returns the events of these sessions. A missing, unreadable or corrupt journal gives an empty or partial result. A search for one
+     * session includes the server's own events.
+     */
     public static Excerpt read(Path dataDir, Set<Long> sessions) {
         JournalReader reader = new JournalReader(sessions);
         try {

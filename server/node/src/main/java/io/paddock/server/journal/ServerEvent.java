@@ -2,7 +2,7 @@ package io.paddock.server.journal;
 
 import java.util.Map;
 
-/** An event of the server itself. Such an event may explain the end of any session. */
+/** A journal event that concerns the server itself. Such an event may explain why any of its sessions expired. */
 public sealed interface ServerEvent extends JournalEvent {
 
     @Override
@@ -33,7 +33,7 @@ public sealed interface ServerEvent extends JournalEvent {
         }
     }
 
-    /** A server that crashes does not write this event. */
+    /** The server has shut down. A server that crashes does not write this event. */
     record Stopped(long timeMs) implements ServerEvent {
         static final String TYPE = "stopped";
 

@@ -8,7 +8,7 @@ import java.util.Map;
 /** An event of one session, as observed by one server. */
 public sealed interface SessionEvent extends JournalEvent {
 
-    /** An event of one connection. Each names the client, so that it is still useful if earlier events are lost. */
+    /** An event of one connection. Each such event describes the client, so that the event is still useful if earlier events are lost. */
     sealed interface OfConnection extends SessionEvent {
 
         Client client();
@@ -80,9 +80,8 @@ public sealed interface SessionEvent extends JournalEvent {
      * A connection has closed.
      *
      * @param lastPacketMs when the server read the client's last request or ping
-     * @param lastActiveMs the last time at which the server counted the client as active; later than the last packet if the server had
-     *     stopped reading the
-     *     connection, or if the client was still receiving responses
+     * @param lastActiveMs the last time at which the server counted the client as active. This is later than the last packet if the server
+     *     had stopped reading from the connection, or if the client was still receiving responses.
      */
     record Disconnected(
             long timeMs, long session, Client client, DisconnectCause cause, long lastPacketMs, long lastActiveMs)
@@ -165,7 +164,10 @@ public sealed interface SessionEvent extends JournalEvent {
         }
     }
 
-    /** This server has decided to expire the session. A leader may lose its quorum before that takes effect. */
+    /**
+     * This server has decided to expire the session. The session may still survive, because a leader can lose its quorum before the expiry
+     * is committed.
+     */
     record Expired(long timeMs, long session, long timeoutMs) implements SessionEvent {
         static final String TYPE = "expired";
 
@@ -191,7 +193,7 @@ public sealed interface SessionEvent extends JournalEvent {
     }
 
     /**
-     * This server has applied the transaction that ends the session.
+     * This server has applied the transaction that closes the session, after a client's request or an expiry.
      *
      * @param byClient true if the transaction has the cxid of a client's request
      */

@@ -8,7 +8,10 @@ public final class SessionId {
 
     private static final Pattern HEX = Pattern.compile("(?:0[xX])?([0-9a-fA-F]{1,16})");
 
-    /** Some client libraries log the id as a decimal long. A real id has at most 16 hexadecimal digits, so the forms rarely overlap. */
+    /**
+     * Some client libraries log the id as a decimal long. A hexadecimal id has at most 16 digits, and a real id in decimal usually has
+     * more, so the two forms are rarely confused.
+     */
     private static final Pattern DECIMAL = Pattern.compile("-[0-9]{1,19}|[0-9]{17,19}");
 
     private SessionId() {}

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The client of a session, and how the session ended, according to the journals of any number of servers.
+ * The client of a session, and how the session ended, according to the session journals ({@link Journal}) of any number of servers.
  *
  * @param connections the events of the session's connections, oldest first
  */
@@ -47,7 +47,8 @@ public record SessionSummary(List<OfConnection> connections, Ending ending) {
     /** Summarizes the events of one session, which must be in chronological order. */
     public static SessionSummary of(List<JournalEvent> events) {
         List<OfConnection> connections = only(OfConnection.class, events).toList();
-        // A client's close and an expiry can both become transactions. The first one ends the session.
+        // A client's close request and an expiry can both be committed. The transaction with the lower zxid is the one
+        // that closed the session.
         Optional<Ended> ended = only(Ended.class, events).min(Comparator.comparingLong(Ended::zxid));
         Optional<Expired> expired = only(Expired.class, events)
                 .reduce((earlier, later) -> later)
@@ -87,8 +88,8 @@ public record SessionSummary(List<OfConnection> connections, Ending ending) {
 
     /** The client's address at that time, or else its first known address, or null. */
     public String addressAt(long timeMs) {
-        // A server may notice a dead connection long after the client has opened its next one, so only a new address
-        // counts.
+        // A server may notice a dead connection long after the client has opened its next one, so the events of an old
+        // connection can come last. Therefore only the first event of each address is considered.
         Set<String> known = new HashSet<>();
         String address = null;
         for (OfConnection event : connections) {

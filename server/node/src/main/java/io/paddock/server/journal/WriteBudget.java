@@ -4,8 +4,9 @@ import io.paddock.server.journal.JournalEvent.Priority;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the bytes that the events of one priority may add to the journal: one burst, plus twice the burst size per hour. The bursts of all
- * priorities add up to less than half of the journal, so no load can overwrite the last half hour. Owned by the thread that writes.
+ * A token bucket for the events of one priority. It limits how many bytes these events may add to the session {@link Journal}. It allows
+ * one burst, and refills by twice the burst size per hour. The bursts of all priorities add up to less than half of the journal, so no load
+ * can overwrite the last half hour. Owned by the thread that writes.
  */
 final class WriteBudget {
 

@@ -20,14 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the client or the ensemble caused a session to expire. The analysis relies on these facts:
+ * Decides whether the client or the ensemble caused a session to expire, from the servers' session {@link Journals}. The analysis relies on
+ * these facts:
  *
  * <ol>
- *   <li>The leader expires a session between one timeout, and one timeout plus a tick, after the last heartbeat that it knows of. The
- *       period from that heartbeat to the expiry is the <em>window</em>.
- *   <li>A client pings at least every 1/3 of its timeout. So a silence above 2/3 is abnormal, and a server that fails for less than 1/3 cannot cause
- *       an expiry.
- *   <li>Time without a working leader does not count against a session. So only the client's own server can cause an expiry.
+ *   <li>The leader expires a session at least one timeout after the last heartbeat that it knows of, and at most one tick later than that.
+ *       The period from that heartbeat to the expiry is the <em>window</em>.
+ *   <li>A client pings at least every 1/3 of its timeout. So a gap of more than 2/3 of the timeout between packets is abnormal. A server
+ *       outage of less than 1/3 of the timeout cannot cause an expiry.
+ *   <li>Time without a working leader does not count against a session. So an outage can cause an expiry only if it affects the server that
+ *       the client was connected to.
  * </ol>
  *
  * Immutable.
@@ -61,26 +63,29 @@ final class ExpiryAnalysis {
     }
 
     /**
-     * A server may read old packets of an abandoned connection after a pause. So connections are ordered by their first known event, and not by their
-     * last packet.
+     * Returns the last event of the client's last connection. A server may read old packets of an abandoned connection after a pause. So
+     * connections are ordered by their first known event, and not by their last packet.
      */
     private static RecordedEvent<OfConnection> lastConnection(Journals journals) {
         List<RecordedEvent<OfConnection>> events =
                 journals.events(OfConnection.class).toList();
         RecordedEvent<OfConnection> newest = null;
-        for (RecordedEvent<OfConnection> seen : events) {
-            if (!(seen.event() instanceof Disconnected)
+        for (RecordedEvent<OfConnection> recorded : events) {
+            if (!(recorded.event() instanceof Disconnected)
                     || newest == null
-                    || isSameConnection(seen, newest)
-                    || (activeMs(seen) > activeMs(newest) && isOnlyEvent(seen, events))) {
-                newest = seen;
+                    || isSameConnection(recorded, newest)
+                    || (activeMs(recorded) > activeMs(newest) && isOnlyEvent(recorded, events))) {
+                newest = recorded;
             }
         }
         return newest;
     }
 
-    private static boolean isOnlyEvent(RecordedEvent<OfConnection> seen, List<RecordedEvent<OfConnection>> events) {
-        return events.stream().filter(other -> isSameConnection(seen, other)).count() == 1;
+    private static boolean isOnlyEvent(RecordedEvent<OfConnection> recorded, List<RecordedEvent<OfConnection>> events) {
+        return events.stream()
+                        .filter(other -> isSameConnection(recorded, other))
+                        .count()
+                == 1;
     }
 
     private static boolean isSameConnection(RecordedEvent<OfConnection> one, RecordedEvent<OfConnection> other) {
@@ -88,8 +93,10 @@ final class ExpiryAnalysis {
                 && one.event().client().address().equals(other.event().client().address());
     }
 
-    private static long activeMs(RecordedEvent<OfConnection> seen) {
-        return seen.event() instanceof Disconnected end ? seen.server().shifted(end.lastActiveMs()) : seen.timeMs();
+    private static long activeMs(RecordedEvent<OfConnection> recorded) {
+        return recorded.event() instanceof Disconnected end
+                ? recorded.server().shifted(end.lastActiveMs())
+                : recorded.timeMs();
     }
 
     private long tickMs() {
@@ -111,8 +118,8 @@ final class ExpiryAnalysis {
         if (!last.server().hasServerEvents(window)) {
             return undecided("The journal of " + server + " has a gap at the time of the expiry.");
         }
-        boolean heardLater = expiredMs - activeMs(last) > timeoutMs + 2 * tickMs() + clockErrorMs();
-        if (heardLater && !journals.areComplete(new Span(activeMs(last), expiredMs))) {
+        boolean outlivedLastActivity = expiredMs - activeMs(last) > timeoutMs + 2 * tickMs() + clockErrorMs();
+        if (outlivedLastActivity && !journals.areComplete(new Span(activeMs(last), expiredMs))) {
             return undecided(
                     "The session lived on after its last known activity on " + server
                             + ", and a journal is missing or has a gap. The client may have used a connection that is not shown.");
@@ -129,17 +136,19 @@ final class ExpiryAnalysis {
     }
 
     /**
-     * Any client can cause an unknown-secret refusal, because a server cannot check a password without its secret. So the refusal is
-     * attributed to the session's client only if it came from that client's host.
+     * Returns a verdict if a server refused a reconnect because of an unknown session secret. Session passwords are derived from the
+     * secrets in {@code sessionSecretFile}. A server without the right secret cannot check the password, so any client could have caused
+     * the refusal. The refusal is therefore attributed to the session's client only if it came from that client's host.
      */
     private Optional<Verdict> wrongSecret() {
         List<RecordedEvent<Refused>> refusals = journals.events(Refused.class)
-                .filter(seen -> seen.event().reason() == ConnectRefusal.UNKNOWN_SECRET)
-                .filter(seen -> window.contains(seen.timeMs()) && (last == null || seen.timeMs() >= activeMs(last)))
+                .filter(recorded -> recorded.event().reason() == ConnectRefusal.UNKNOWN_SECRET)
+                .filter(recorded ->
+                        window.contains(recorded.timeMs()) && (last == null || recorded.timeMs() >= activeMs(last)))
                 .toList();
         List<RecordedEvent<Refused>> own = refusals.stream()
-                .filter(seen -> last != null
-                        && host(seen.event().address())
+                .filter(recorded -> last != null
+                        && host(recorded.event().address())
                                 .equals(host(last.event().client().address())))
                 .toList();
         if (!own.isEmpty()) {
@@ -163,19 +172,19 @@ final class ExpiryAnalysis {
 
     private static String serversOf(List<RecordedEvent<Refused>> refusals) {
         return refusals.stream()
-                .map(seen -> seen.server().name())
+                .map(recorded -> recorded.server().name())
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
     }
 
     private Verdict afterDisconnection(Disconnected end, String server) {
-        long silentMs = longestSilenceMs();
-        if (silentMs >= timeoutMs || (silentMs > 2 * timeoutMs / 3 && !serverFailed())) {
+        long packetGapMs = longestPacketGapMs();
+        if (packetGapMs >= timeoutMs || (packetGapMs > 2 * timeoutMs / 3 && !serverFailed())) {
             return verdict(
                     Cause.CLIENT_SILENT,
                     "The client went silent. Its connection was open and " + server
-                            + " was running, but no packet arrived for " + text(silentMs) + "." + PAUSE_OR_NETWORK);
+                            + " was running, but no packet arrived for " + text(packetGapMs) + "." + PAUSE_OR_NETWORK);
         }
         boolean activeInWindow = activeMs(last) > expiredMs - timeoutMs + clockErrorMs();
         if (serverFailed()) {
@@ -183,11 +192,12 @@ final class ExpiryAnalysis {
                     && !activeInWindow
                     && last.server().lostMs(window.until(last.timeMs()), Trouble.values()) == 0;
             return leftFirst
-                    ? undecided("The client disconnected first, and then " + server + " " + troubles(last.server())
-                            + ". The client may have exited, or it may have failed to reconnect.")
+                    ? undecided(
+                            "The client disconnected first, and then " + server + " " + describeOutages(last.server())
+                                    + ". The client may have exited, or it may have failed to reconnect.")
                     : verdict(
                             Cause.ENSEMBLE,
-                            "The ensemble failed the client: " + server + " " + troubles(last.server())
+                            "The ensemble failed the client: " + server + " " + describeOutages(last.server())
                                     + ", so it could not keep the session alive." + OTHER_SERVERS);
         }
         Optional<RecordedEvent<Refused>> refusal = lateRefusal();
@@ -220,8 +230,8 @@ final class ExpiryAnalysis {
     }
 
     /**
-     * Returns how long no running server had a leader. Returns 0 without the leader's journal, because the others may only have been cut
-     * off from it.
+     * Returns how long no running server had a leader. Returns 0 without the leader's journal, because a leader may then have been running,
+     * with the other servers merely cut off from it.
      */
     private long leaderlessMs() {
         if (journals.events(Expired.class).findAny().isEmpty()) {
@@ -234,31 +244,37 @@ final class ExpiryAnalysis {
         return window.lengthMs() - window.coveredMs(served);
     }
 
-    /** Returns the longest time without a packet while the connection was open and the server was not paused. It must overlap the window. */
-    private long longestSilenceMs() {
+    /**
+     * Returns the longest time without a packet while the connection was open and the server was not paused. Only gaps that overlap the
+     * window are considered.
+     */
+    private long longestPacketGapMs() {
         Timeline server = last.server();
         Stream<Span> ended = server.events(SilenceEnded.class)
                 .map(end -> new Span(server.timeOf(end) - end.silentMs(), server.timeOf(end)));
         return Stream.concat(ended, Stream.of(new Span(activeMs(last), last.timeMs())))
-                .filter(silence -> silence.toMs() > window.fromMs() + timeoutMs / 3)
-                .map(silence -> silence.until(expiredMs))
-                .mapToLong(silence -> silence.lengthMs() - server.lostMs(silence, Trouble.PAUSE))
+                .filter(gap -> gap.toMs() > window.fromMs() + timeoutMs / 3)
+                .map(gap -> gap.until(expiredMs))
+                .mapToLong(gap -> gap.lengthMs() - server.lostMs(gap, Trouble.PAUSE))
                 .max()
                 .orElse(0);
     }
 
-    /** A refusal in the second half of the window shows that the client was still trying. */
+    /**
+     * Returns the last refused reconnect in the second half of the window. Such a refusal shows that the client was still trying to
+     * reconnect.
+     */
     private Optional<RecordedEvent<Refused>> lateRefusal() {
         Span secondHalf = new Span(expiredMs - timeoutMs / 2, expiredMs);
         return journals.events(Refused.class)
-                .filter(seen -> seen.event().reason() != ConnectRefusal.SESSION_ENDED)
-                .filter(seen -> seen.event().reason() != ConnectRefusal.UNKNOWN_SECRET)
-                .filter(seen -> secondHalf.contains(seen.timeMs()))
+                .filter(recorded -> recorded.event().reason() != ConnectRefusal.SESSION_ENDED)
+                .filter(recorded -> recorded.event().reason() != ConnectRefusal.UNKNOWN_SECRET)
+                .filter(recorded -> secondHalf.contains(recorded.timeMs()))
                 .reduce((earlier, later) -> later);
     }
 
     /** Describes the server's outages during the window; empty if it had none. */
-    private String troubles(Timeline server) {
+    private String describeOutages(Timeline server) {
         List<String> parts = new ArrayList<>();
         for (Trouble trouble : Trouble.values()) {
             long lostMs = server.lostMs(window, trouble);
@@ -274,8 +290,9 @@ final class ExpiryAnalysis {
         return String.join(" and ", parts);
     }
 
-    private Verdict undecided(String why) {
-        return verdict(Cause.UNDECIDED, "The journals cannot tell whether the client or the ensemble failed. " + why);
+    private Verdict undecided(String reason) {
+        return verdict(
+                Cause.UNDECIDED, "The journals cannot tell whether the client or the ensemble failed. " + reason);
     }
 
     private Verdict verdict(Cause cause, String summary) {
@@ -290,32 +307,32 @@ final class ExpiryAnalysis {
                         + relative(activeMs(last)) + ".");
             }
         }
-        addTroubles(evidence);
+        addOutages(evidence);
         journals.events(Refused.class)
-                .filter(seen -> seen.event().reason() == ConnectRefusal.SESSION_ENDED)
+                .filter(recorded -> recorded.event().reason() == ConnectRefusal.SESSION_ENDED)
                 .findFirst()
-                .ifPresent(seen -> evidence.add("The client tried to reconnect " + relative(seen.timeMs())
+                .ifPresent(recorded -> evidence.add("The client tried to reconnect " + relative(recorded.timeMs())
                         + ", so its process had not exited."));
         return new Verdict(cause, summary, packet, evidence);
     }
 
-    private void addTroubles(List<String> evidence) {
+    private void addOutages(List<String> evidence) {
         if (timeoutMs == 0) {
             return; // Without the timeout, the window is unknown.
         }
         String during = "In the " + text(window.lengthMs()) + " before the expiry, ";
-        List<String> untroubled = new ArrayList<>();
+        List<String> healthyServers = new ArrayList<>();
         for (Timeline server : journals.servers()) {
-            String troubles = troubles(server);
-            if (!troubles.isEmpty()) {
-                evidence.add(during + server.name() + " " + troubles + ".");
+            String outages = describeOutages(server);
+            if (!outages.isEmpty()) {
+                evidence.add(during + server.name() + " " + outages + ".");
             } else if (server.hasServerEvents(window)) {
-                untroubled.add(server.name());
+                healthyServers.add(server.name());
             }
         }
-        if (!untroubled.isEmpty()) {
-            evidence.add(
-                    during + "there was no pause, lost leader or election on " + String.join(", ", untroubled) + ".");
+        if (!healthyServers.isEmpty()) {
+            evidence.add(during + "there was no pause, lost leader or election on " + String.join(", ", healthyServers)
+                    + ".");
         }
     }
 

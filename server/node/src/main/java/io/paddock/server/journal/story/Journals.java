@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The journals of all servers, aligned to one reference clock. That is the clock of the server that expired the session, or else of the
- * first server.
+ * The session journals of all servers, aligned to one reference clock. The reference is the clock of the server that expired the session.
+ * If there is no such server, it is the clock of the first server that responded.
  *
- * @param clockOf the name of that server; null if no server responded
+ * @param clockOf the name of the reference server; null if no server responded
  */
 record Journals(List<Timeline> servers, List<ServerReport> missing, String clockOf) {
 
@@ -29,14 +29,14 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
     }
 
     static Journals of(List<ServerReport> reports) {
-        List<ServerReport> answered =
+        List<ServerReport> responded =
                 reports.stream().filter(each -> each.excerpt() != null).toList();
-        ServerReport reference = answered.stream()
+        ServerReport reference = responded.stream()
                 .filter(each -> each.excerpt().events().stream().anyMatch(Expired.class::isInstance))
                 .findFirst()
-                .orElse(answered.isEmpty() ? null : answered.get(0));
+                .orElse(responded.isEmpty() ? null : responded.get(0));
         return new Journals(
-                answered.stream()
+                responded.stream()
                         .map(each -> new Timeline(each, shiftMs(each, reference)))
                         .toList(),
                 reports.stream().filter(each -> each.excerpt() == null).toList(),
@@ -78,11 +78,11 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
     }
 
     /** Returns notes for the reader on gaps in the journals and on clock differences. */
-    List<String> notes(Span life) {
+    List<String> notes(Span sessionLifetime) {
         List<String> notes = new ArrayList<>();
         missing.forEach(each -> notes.add("The journal of " + each.name() + " is missing: " + each.problem() + "."));
         for (Timeline server : servers) {
-            addGaps(server, life, notes);
+            addGaps(server, sessionLifetime, notes);
             if (server.shiftMs() != 0) {
                 notes.add(
                         "The clock of " + server.name() + " is now " + Durations.text(Math.abs(server.shiftMs()))
@@ -98,18 +98,18 @@ record Journals(List<Timeline> servers, List<ServerReport> missing, String clock
         return notes;
     }
 
-    private static void addGaps(Timeline server, Span life, List<String> notes) {
+    private static void addGaps(Timeline server, Span sessionLifetime, List<String> notes) {
         Excerpt excerpt = server.excerpt();
         String journal = "The journal of " + server.name();
         if (!excerpt.live().enabled()) {
             notes.add(journal + " is disabled (sessionJournalMaxBytes).");
         } else if (excerpt.beginMs() == Excerpt.NEVER) {
             notes.add(journal + " is empty.");
-        } else if (server.shifted(excerpt.beginMs()) > life.fromMs()) {
+        } else if (server.shifted(excerpt.beginMs()) > sessionLifetime.fromMs()) {
             notes.add(journal + " goes back only "
                     + Durations.text(Math.max(0, excerpt.live().sentMs() - excerpt.beginMs())) + ".");
         }
-        long dropped = server.losses(life).mapToLong(Dropped::count).sum();
+        long dropped = server.losses(sessionLifetime).mapToLong(Dropped::count).sum();
         if (dropped > 0) {
             notes.add(journal + " dropped " + dropped + " events. Some may belong to this session.");
         }

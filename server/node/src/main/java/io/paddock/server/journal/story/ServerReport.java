@@ -3,12 +3,12 @@ package io.paddock.server.journal.story;
 import io.paddock.server.journal.Excerpt;
 
 /**
- * One server's response to a search of its journal.
+ * One server's response to a search of its session journal.
  *
  * @param name the server's name in messages, such as {@code server 2}
  * @param excerpt null if the server returned none
  * @param problem why there is no excerpt, or null
- * @param clockAheadMs how far the server's clock is ahead of the caller's
+ * @param clockAheadMs how far the server's clock is ahead of the caller's clock
  * @param clockErrorMs by how much that measurement may be wrong
  */
 public record ServerReport(String name, Excerpt excerpt, String problem, long clockAheadMs, long clockErrorMs) {

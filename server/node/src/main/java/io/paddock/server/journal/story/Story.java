@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The history of one session, merged from the journals of all servers. Its strings may contain text that a client has chosen.
+ * The history of one session, merged from the session journals of all servers. Its strings may contain text that a client has chosen.
  *
  * @param address the client's last known address, or null
  * @param timeoutMs 0 if it is unknown
@@ -77,13 +77,13 @@ public record Story(
         SessionSummary summary = SessionSummary.of(
                 own.stream().<JournalEvent>map(RecordedEvent::event).toList());
         Optional<RecordedEvent<Ended>> ended = endOf(journals);
-        Optional<Ephemerals> open = ended.isPresent() ? Optional.empty() : ifOpen(session, journals, summary);
+        Optional<Ephemerals> open = ended.isPresent() ? Optional.empty() : ephemeralsIfOpen(session, journals, summary);
         State state = open.isPresent() ? State.OPEN : stateAfter(summary.ending());
         Optional<RecordedEvent<Expired>> expired =
                 journals.events(Expired.class).reduce((earlier, later) -> later);
-        long timeoutMs = expired.map(seen -> seen.event().timeoutMs())
+        long timeoutMs = expired.map(recorded -> recorded.event().timeoutMs())
                 .or(() -> journals.events(OfConnection.class)
-                        .map(seen -> seen.event().client().timeoutMs())
+                        .map(recorded -> recorded.event().client().timeoutMs())
                         .reduce((earlier, later) -> later))
                 .orElse(0L);
         Verdict verdict = null;
@@ -92,10 +92,10 @@ public record Story(
                     .orElseGet(() -> ended.orElseThrow().timeMs());
             verdict = new ExpiryAnalysis(journals, expiredMs, timeoutMs).verdict();
         }
-        Span life = lifeOf(own, state);
+        Span lifetime = lifetimeOf(own, state);
         List<String> notes = new ArrayList<>();
-        boolean hasBeginning =
-                journals.events(Connected.class).anyMatch(seen -> !seen.event().resumed());
+        boolean hasBeginning = journals.events(Connected.class)
+                .anyMatch(recorded -> !recorded.event().resumed());
         if (!hasBeginning) {
             notes.add("No journal has the start of this session."
                     + (reports.size() > 1 ? " Its id says that server " + (session >>> 56) + " opened it." : ""));
@@ -103,37 +103,39 @@ public record Story(
         if (state == State.EXPIRED && expired.isEmpty()) {
             notes.add("No journal has the leader's decision. An operator's close would look the same as an expiry.");
         }
-        List<Line> lines = lines(journals, life, ended, notes);
-        notes.addAll(journals.notes(hasBeginning ? life : new Span(Long.MIN_VALUE, life.toMs())));
+        List<Line> lines = lines(journals, lifetime, ended, notes);
+        notes.addAll(journals.notes(hasBeginning ? lifetime : new Span(Long.MIN_VALUE, lifetime.toMs())));
         return new Story(
                 session,
                 state,
                 summary.address(),
                 summary.identities(),
                 timeoutMs,
-                open.or(() -> ended.map(seen -> seen.event().deleted())).orElse(Ephemerals.NONE),
+                open.or(() -> ended.map(recorded -> recorded.event().deleted())).orElse(Ephemerals.NONE),
                 lines,
                 verdict,
                 notes);
     }
 
     /**
-     * Each server applies the same transaction. The leader's entry is preferred, because its time is certain to be after the leader's
-     * decision.
+     * Returns the event for the transaction that closed the session. Each server applies and records the same transaction. The leader's
+     * entry is preferred, because its time is certain to be after the leader's decision to expire the session.
      */
     private static Optional<RecordedEvent<Ended>> endOf(Journals journals) {
         return journals.events(Ended.class)
-                .min(Comparator.comparingLong(
-                                (RecordedEvent<Ended> seen) -> seen.event().zxid())
-                        .thenComparing(seen ->
-                                seen.server().events(Expired.class).findAny().isEmpty()));
+                .min(Comparator.comparingLong((RecordedEvent<Ended> recorded) ->
+                                recorded.event().zxid())
+                        .thenComparing(recorded -> recorded.server()
+                                .events(Expired.class)
+                                .findAny()
+                                .isEmpty()));
     }
 
     /**
      * Returns the session's ephemerals if it is open. A server without a leader may have missed the session's end. If a server with a
      * leader reports the session as open, that overrides an expiry that was never committed.
      */
-    private static Optional<Ephemerals> ifOpen(long session, Journals journals, SessionSummary summary) {
+    private static Optional<Ephemerals> ephemeralsIfOpen(long session, Journals journals, SessionSummary summary) {
         boolean anyHasLeader = journals.servers().stream()
                 .anyMatch(server -> server.excerpt().live().hasLeader());
         return journals.servers().stream()
@@ -153,7 +155,7 @@ public record Story(
         };
     }
 
-    private static Span lifeOf(List<RecordedEvent<SessionEvent>> events, State state) {
+    private static Span lifetimeOf(List<RecordedEvent<SessionEvent>> events, State state) {
         if (events.isEmpty()) {
             return new Span(Long.MAX_VALUE, Long.MAX_VALUE);
         }
@@ -165,9 +167,9 @@ public record Story(
     }
 
     private static List<Line> lines(
-            Journals journals, Span life, Optional<RecordedEvent<Ended>> ended, List<String> notes) {
+            Journals journals, Span lifetime, Optional<RecordedEvent<Ended>> ended, List<String> notes) {
         long serverEvents = journals.events(ServerEvent.class)
-                .filter(seen -> isShown(seen.server(), seen.event(), life))
+                .filter(recorded -> isShown(recorded.server(), recorded.event(), lifetime))
                 .count();
         long toSkip = Math.max(0, serverEvents - SERVER_EVENTS_MAX);
         if (toSkip > 0) {
@@ -175,32 +177,32 @@ public record Story(
         }
         List<Line> lines = new ArrayList<>();
         Timeline connectedTo = null;
-        for (RecordedEvent<JournalEvent> seen :
+        for (RecordedEvent<JournalEvent> recorded :
                 journals.events(JournalEvent.class).toList()) {
-            JournalEvent event = seen.event();
+            JournalEvent event = recorded.event();
             String text = event.describe();
-            if (event instanceof ServerEvent own && (!isShown(seen.server(), own, life) || toSkip-- > 0)) {
+            if (event instanceof ServerEvent own && (!isShown(recorded.server(), own, lifetime) || toSkip-- > 0)) {
                 continue;
-            } else if (event instanceof Ended && !seen.equals(ended.orElseThrow())) {
+            } else if (event instanceof Ended && !recorded.equals(ended.orElseThrow())) {
                 continue;
             } else if (event instanceof Connected) {
-                if (connectedTo != null && !connectedTo.equals(seen.server())) {
+                if (connectedTo != null && !connectedTo.equals(recorded.server())) {
                     text = "moved from " + connectedTo.name() + ": " + text;
                 }
-                connectedTo = seen.server();
+                connectedTo = recorded.server();
             }
-            lines.add(new Line(seen.timeMs(), seen.server().name(), event.type(), text));
+            lines.add(new Line(recorded.timeMs(), recorded.server().name(), event.type(), text));
         }
         return lines;
     }
 
     /** Whether to show a server event. A thread's pause is hidden if it mostly overlaps a pause of the process, which delays every thread. */
-    private static boolean isShown(Timeline server, ServerEvent event, Span life) {
+    private static boolean isShown(Timeline server, ServerEvent event, Span lifetime) {
         if (!(event instanceof Paused pause)) {
-            return life.contains(server.timeOf(event)) && server.timeOf(event) > life.fromMs();
+            return lifetime.contains(server.timeOf(event)) && server.timeOf(event) > lifetime.fromMs();
         }
         Span span = server.spanOf(pause);
-        return span.touches(life) && (pause.isOfProcess() || 2 * server.processPausedMs(span) < span.lengthMs());
+        return span.touches(lifetime) && (pause.isOfProcess() || 2 * server.processPausedMs(span) < span.lengthMs());
     }
 
     /** Returns the story as JSON fields. */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One server's journal on the reference clock of {@link Journals}, with the periods in which the server could not keep a session alive.
- * Immutable.
+ * One server's session journal, with its times converted to the reference clock of {@link Journals}. It also finds the outages, which are
+ * the periods in which the server could not keep a session alive. Immutable.
  */
 final class Timeline {
 
@@ -31,7 +31,10 @@ final class Timeline {
     private final long shiftMs;
     private final List<Outage> outages = new ArrayList<>();
     private final List<Span> processPauses = new ArrayList<>();
-    /** The periods in which the session clock was stopped. A pause of an event loop is not included, because the session clock keeps running. */
+    /**
+     * The periods in which the server did not count time toward session timeouts. Pauses of a client event loop are not included, because
+     * the server keeps counting during them.
+     */
     private final List<Span> clockStops = new ArrayList<>();
 
     /** @param shiftMs the offset that converts this server's times to the reference clock */
@@ -59,19 +62,19 @@ final class Timeline {
                 current = Trouble.DOWN;
                 sinceMs = Math.min(previousMs, nowMs);
             } else if (current != Trouble.DOWN && (event instanceof Stopped || event instanceof LeaderLost)) {
-                end(current, sinceMs, nowMs);
+                addOutage(current, sinceMs, nowMs);
                 current = event instanceof Stopped ? Trouble.DOWN : Trouble.NO_LEADER;
                 sinceMs = nowMs;
             } else if (event instanceof Serving) {
-                end(current, sinceMs, nowMs);
+                addOutage(current, sinceMs, nowMs);
                 current = null;
             }
             previousMs = nowMs;
         }
-        end(current, sinceMs, shifted(excerpt().live().sentMs()));
+        addOutage(current, sinceMs, shifted(excerpt().live().sentMs()));
     }
 
-    private void end(Trouble trouble, long fromMs, long toMs) {
+    private void addOutage(Trouble trouble, long fromMs, long toMs) {
         if (trouble != null) {
             outages.add(new Outage(trouble, new Span(fromMs, toMs)));
             clockStops.add(new Span(fromMs, toMs));
