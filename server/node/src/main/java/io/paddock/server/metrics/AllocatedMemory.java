@@ -15,9 +15,8 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Counts the bytes ever allocated in each memory pool. It adds up the pool's growth between garbage collections, and
- * the bytes that each collection moved into the pool. The JVM reports collections on its own thread. Any thread may
- * read the totals.
+ * Counts the bytes ever allocated in each memory pool. The total is the pool's growth between garbage collections, plus the bytes that each
+ * collection moved into the pool. The JVM reports collections on its own thread. Any thread may read the totals.
  */
 final class AllocatedMemory implements AutoCloseable {
 

@@ -4,8 +4,8 @@ import java.util.IdentityHashMap;
 import java.util.function.Supplier;
 
 /**
- * Caches values during one read of the gauges, so that a source that several gauges share is queried once. Owned by the
- * reader that created it.
+ * Caches values during one pass over the gauges. Several gauges can take their values from the same supplier, and the cache calls that
+ * supplier only once. Owned by the reader that created it.
  */
 final class GaugeReadCache {
 

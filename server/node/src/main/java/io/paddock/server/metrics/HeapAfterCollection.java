@@ -13,8 +13,8 @@ import java.util.Map;
  * The heap that was in use after the last garbage collection of any generation. This is an upper bound on the live data at that time.
  * Thread-safe.
  *
- * <p>{@link MemoryPoolMXBean#getCollectionUsage} would miss a leak: G1 on Java 17 updates it for the old generation only in mixed and full collections,
- * and a heap that fills with live data has none of those until it is full.
+ * <p>{@link MemoryPoolMXBean#getCollectionUsage} would miss a leak. G1 on Java 17 updates that value for the old generation only in mixed
+ * and full collections. If the heap fills with live data, no such collection runs until the heap is full.
  */
 public final class HeapAfterCollection {
 
@@ -30,7 +30,10 @@ public final class HeapAfterCollection {
 
     private HeapAfterCollection() {}
 
-    /** These beans describe pauses within a concurrent cycle. Their figures are 0 (ZGC, Shenandoah), or include the young generation's garbage (G1). */
+    /**
+     * True for the beans that describe only the pauses within a concurrent cycle. Their figures are 0 (ZGC, Shenandoah), or include the
+     * young generation's garbage (G1).
+     */
     private static boolean reportsOnlyPauses(String collector) {
         return collector.endsWith(" Pauses") || collector.equals("G1 Concurrent GC");
     }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 /**
  * Allows one log line per cause and interval, and counts the lines that it suppresses. Thread-safe.
  *
- * <p>A cause can contain remote input, so the number of causes is limited. While that many causes have a recent line, all further
- * causes count as one. An interval therefore has at most {@code causesMax + 1} lines.
+ * <p>A cause can contain remote input, so the number of causes is limited. Once {@code causesMax} causes have been logged within the
+ * interval, all further causes are treated as a single cause. An interval therefore has at most {@code causesMax + 1} lines.
  */
 public final class LogLimiter {
 
@@ -80,7 +80,10 @@ public final class LogLimiter {
         return tryLog(SINGLE_CAUSE, nowNanos);
     }
 
-    /** Returns the suffix, often empty, of the line that the caller may log now. Returns null if the line is suppressed. */
+    /**
+     * Decides whether the caller may log a line now. Returns null if the line is suppressed. Otherwise returns the suffix to append to the
+     * line, which is often empty.
+     */
     public synchronized String tryLog(Object cause, long nowNanos) {
         boolean tracked = lines.containsKey(cause) || tryMakeSpace(nowNanos);
         Line last = tracked ? lines.get(cause) : other;

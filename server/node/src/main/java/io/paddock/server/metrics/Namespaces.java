@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Converts the first component of a path to a string. A small direct-mapped cache avoids creating a new string for each request. Owned by
- * one thread.
+ * Converts the first component of a path to a string, for the metrics that are kept per top-level znode. A small direct-mapped cache avoids
+ * creating a new string for each request. Owned by one thread.
  */
 public final class Namespaces {
 

@@ -9,8 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The process metrics that the operating system reports. A family is omitted if the platform does not provide its
- * value.
+ * The process metrics that the operating system reports. A Prometheus metric family is omitted if the platform does not provide its value.
  */
 final class ProcessFamilies {
 
