@@ -11,7 +11,10 @@ public final class LongFrames {
     /** Shorter frames use buffers from Netty's pool. */
     private static final int BYTES_MIN = 1 << 20;
 
-    /** The buffer grows only after 1/PARTS of the frame has arrived, so that an announced length alone allocates nothing. */
+    /**
+     * The buffer grows only after 1/PARTS of the frame has arrived, so that a sender cannot cause an allocation merely by announcing a
+     * large length.
+     */
     private static final int PARTS = 8;
 
     /** Spare capacity, because the read that completes the frame may also deliver this many bytes of the following frames. */

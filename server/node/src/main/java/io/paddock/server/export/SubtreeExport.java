@@ -97,7 +97,10 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
         }
     }
 
-    /** Unlike the shell, this tool escapes characters outside the BMP. Scripts may compare its files with those of earlier releases. */
+    /**
+     * Encodes a line as UTF-8. Unlike the shell, this method escapes characters outside the Basic Multilingual Plane. Earlier releases did
+     * so too, and scripts may compare new files with old files.
+     */
     private static byte[] encode(String line) {
         StringBuilder escaped = new StringBuilder(line.length());
         for (int i = 0; i < line.length(); i++) {

@@ -1,8 +1,8 @@
 /**
  * Writes the file format of the shell's {@code export} command, for the backup tool, the history and the console.
  *
- * <p>The shell has its own writer, because the module that it shares with the server has no JSON library. {@code ConsoleExportTest} compares the
- * output of both byte by byte.
+ * <p>The shell has its own writer, because the only module that both the shell and the server use has no JSON library.
+ * {@code ConsoleExportTest} compares the output of both byte by byte.
  *
  * <p><b>Owner:</b> none; there is no state. <b>Uses:</b> {@code common}, {@code tree}, Jackson.
  */
