@@ -6,15 +6,16 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Lets the voters take turns as the candidate when an election does not end although a quorum takes part (hazard H51). The server with the
- * best vote may reach too few voters, or may use a different member list. As long as that server runs, its vote beats every vote that could
- * succeed.
+ * Rotates the candidate among the voters if a quorum takes part in an election but fails to elect a leader (hazard H51). The server with
+ * the best vote may reach too few voters, or may use a different member list. As long as that server runs, its vote beats every vote that
+ * could succeed.
  *
  * <ol>
- *   <li>The round number selects the candidate, so servers that share a list agree on it without another message. If that voter is
- *       absent or has no weight, the best vote wins the round.
- *   <li>A server votes for that candidate unless its own history is later. Rounds time out, so every voter gets a turn.
- *   <li>In any connected quorum, no server is ahead of the one with the latest history. That server wins in its turn.
+ *   <li>The round number selects the candidate, so servers that share a member list agree on the candidate without another message. If that
+ *       voter is absent or has no weight, the best vote wins the round.
+ *   <li>A server votes for that candidate unless its own history is newer. Rounds time out, so every voter eventually becomes the
+ *       candidate.
+ *   <li>In any connected quorum, one server has the newest history. That server wins the round in which it is the candidate.
  * </ol>
  *
  * <p>This is as safe as if the better candidates were down: discovery still checks that no server of the quorum is ahead of the leader.
@@ -33,16 +34,16 @@ final class CandidateRotation {
 
     private final long sid;
 
-    /** When each voter last sent a vote that counts. */
+    /** The time of each voter's last counted vote. */
     private final TreeMap<Long, Long> votedMs = new TreeMap<>();
 
     /** The first time that a quorum took part in an election since this server last served. */
     private long quorumSinceMs = NEVER;
 
-    /** When a vote last arrived while there was no quorum. */
+    /** The time at which the current quorum formed, which is when the last vote arrived while there was no quorum. */
     private long quorumFormedMs;
 
-    /** The only candidate for which this server gives up its own vote in this round; empty if the best vote wins. */
+    /** The candidate of this round. This server changes its own vote only to this candidate. Empty if the best vote wins as usual. */
     private OptionalLong roundCandidate = OptionalLong.empty();
 
     CandidateRotation(long sid) {
@@ -85,19 +86,19 @@ final class CandidateRotation {
         }
     }
 
-    /** True if this server changes its vote from {@code held} to {@code offered}. {@code isBetter} is the result of the usual comparison. */
-    boolean prefers(Vote offered, Vote held, boolean isBetter, Candidacy.Kind kind) {
+    /** True if this server changes its vote from {@code current} to {@code offered}. {@code isBetter} is the result of the usual comparison. */
+    boolean prefers(Vote offered, Vote current, boolean isBetter, Candidacy.Kind kind) {
         if (roundCandidate.isEmpty()) {
             return isBetter;
         } else if (kind == Candidacy.Kind.SUPPORTER) {
-            // A supporter must vote for some candidate. Otherwise the voters would not count it as present, and would
-            // never end this round.
-            return held.leader() != roundCandidate.getAsLong()
+            // A supporter is a voter only in a proposed member list, and cannot lead. It must vote for some candidate.
+            // Otherwise the other voters would not count it as present, and would never finish this round.
+            return current.leader() != roundCandidate.getAsLong()
                     && (offered.leader() == roundCandidate.getAsLong() || isBetter);
         }
         return offered.leader() == roundCandidate.getAsLong()
-                && held.leader() != offered.leader()
-                && !held.isAheadOf(offered);
+                && current.leader() != offered.leader()
+                && !current.isAheadOf(offered);
     }
 
     private boolean hasQuorum(Quorums quorums, long nowMs) {

@@ -8,7 +8,10 @@ public sealed interface ElectionOutcome {
     /** A leader was elected. This server leads if {@code leader} is its own ID, and follows otherwise. */
     record Elected(long leader, boolean byOracle) implements ElectionOutcome {
 
-        /** Creates the outcome for a leader that was elected by a quorum, without the oracle. */
+        /**
+         * Creates the outcome for a leader that was elected by a quorum, without the help of an oracle (an external arbiter between two
+         * voters).
+         */
         public Elected(long leader) {
             this(leader, false);
         }

@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * The election's rules for a server that may have lost its disk, and must vote because the others have no quorum without it (hazard H19).
- * These rules avoid a discovery that would fail because a required promise is missing. If the leader does not enforce that requirement in
- * discovery, these rules are the only protection.
+ * The election rules for a server that may have lost its disk, but must vote because the other servers have no quorum without it (hazard
+ * H19).
+ *
+ * <p>In that case, discovery requires a promise from every voter that may have the last copy of a transaction. These rules delay the end of
+ * the election until those voters have voted, so that discovery does not fail. If the leader does not enforce that requirement in
+ * discovery, these rules are the only protection against data loss.
  *
  * <p>Owned by the replica thread.
  */
 final class EmptyVoter {
     /**
-     * At a first installation, a voter that accepts connections gets this many times the usual wait to respond. It may be unable to resolve this
-     * server's new address until a DNS cache expires.
+     * When an ensemble starts for the first time, this server waits this many times longer for a voter that accepts connections. Such a
+     * voter may be unable to resolve this server's new address until a DNS cache expires.
      */
     private static final int REACHABLE_WAIT_FACTOR = 24;
 
@@ -73,35 +76,41 @@ final class EmptyVoter {
         } else if (vote.leader() == sid) {
             return hasNothingNewer(message, candidacy.vote(sid));
         }
-        // A report carries the zxid from the election of the voter's leader, and the voter may have logged more since.
+        // A voter that already has a leader sends the zxid from that leader's election. The voter may have logged more
+        // transactions since, so that zxid does not prove that it has no newer data.
         return message.vote().leader() == vote.leader()
                 || (peers.apply(voter).report() == null && hasNothingNewer(message, vote));
     }
 
     private boolean hasNothingNewer(Heard message, Vote candidate) {
-        Vote theirs = message.vote();
-        boolean cannotLead = message.state() == PeerState.LOOKING && current.isVoterWithoutWeight(theirs.leader());
-        return !theirs.isAheadOf(candidate) || (cannotLead && candidate.hasTransactionsOf(theirs));
+        Vote peerVote = message.vote();
+        boolean cannotLead = message.state() == PeerState.LOOKING && current.isVoterWithoutWeight(peerVote.leader());
+        return !peerVote.isAheadOf(candidate) || (cannotLead && candidate.hasTransactionsOf(peerVote));
     }
 
-    /** True if this looks like a first installation under the given leader, and this server has waited long enough for the given voter. */
+    /**
+     * True if this looks like the first start of a new ensemble with the given leader, and this server has waited long enough for the given
+     * voter.
+     */
     boolean mayStartWithout(long voter, Vote leader, long nowMs) {
-        boolean isFirst = leader.peerEpoch() == 0 && Zxid.epoch(leader.zxid()) == 0 && !newestSeen.isAheadOf(leader);
+        boolean isFirstStart =
+                leader.peerEpoch() == 0 && Zxid.epoch(leader.zxid()) == 0 && !newestSeen.isAheadOf(leader);
         int factor = peers.apply(voter).unreachable ? 1 : REACHABLE_WAIT_FACTOR;
-        return isFirst && (nowMs - firstStartMs) / factor >= options.newcomersMs();
+        return isFirstStart && (nowMs - firstStartMs) / factor >= options.newcomersMs();
     }
 
     /** Returns a warning if electing the given leader may have lost acknowledged writes; otherwise an empty string. */
-    String dataLossWarning(long leader, List<Long> silentVoters) {
+    String dataLossWarning(long leader, List<Long> unresponsiveVoters) {
         if (!applies() || candidacy.zxid() != 0 || !current.isQuorum(voter -> voter == sid)) {
             return "";
         } else if (leader != sid && newestSeen.zxid() > 0) {
             return "This server is a quorum by itself and has no data. It takes the newest data, that of server "
                     + leader + ". Writes that only this server had acknowledged are lost";
         }
-        return silentVoters.isEmpty()
+        return unresponsiveVoters.isEmpty()
                 ? ""
-                : "This server has no data and starts a new ensemble by itself, because the voters " + silentVoters
+                : "This server has no data and starts a new ensemble by itself, because the voters "
+                        + unresponsiveVoters
                         + " do not respond. If they have data, stop this server, empty its data directory and start them first";
     }
 }

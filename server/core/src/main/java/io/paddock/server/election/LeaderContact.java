@@ -1,6 +1,9 @@
 package io.paddock.server.election;
 
-/** A server's reported contact with its leader, or a leader's contact with a quorum. The ordinals are sent on the wire: do not reorder. */
+/**
+ * The status that a server adds to its election notifications. A follower or observer reports whether it has contact with its leader, and a
+ * leader reports whether it has contact with a quorum. The ordinals are sent on the wire: do not reorder.
+ */
 public enum LeaderContact {
     /** The sender is looking, is a leader without a quorum, or runs ZooKeeper or an earlier release. */
     UNKNOWN,
@@ -15,7 +18,7 @@ public enum LeaderContact {
 
     private static final LeaderContact[] BY_CODE = values();
 
-    /** True if the sender suspects its leader, and so wants the receiver to report its own contact. */
+    /** True if the sender suspects that its leader has failed. The receiver should then respond with its own status. */
     public boolean isSuspicion() {
         return this == SILENT || this == READY_TO_LEAVE;
     }

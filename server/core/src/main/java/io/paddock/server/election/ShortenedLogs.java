@@ -8,8 +8,11 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
 /**
- * The election's rules for voters that have lost the end of their log (hazard H42). While such a voter withholds its log, it reports its epoch and the
- * zxid -1. Owned by the replica thread.
+ * The election rules for voters that have lost the end of their log (hazard H42). Such a voter normally <em>withholds</em> its log: it
+ * sends its epoch with the zxid -1, like a server without data. It <em>discloses</em> the log when it starts to vote with the remaining
+ * transactions.
+ *
+ * <p>Owned by the replica thread.
  */
 public final class ShortenedLogs {
 
@@ -20,12 +23,14 @@ public final class ShortenedLogs {
 
     private final long sid;
 
-    /** How long a quorum of voters with complete logs waits for a withheld log. */
+    /** How long a quorum of voters with complete logs waits for another voter to disclose its log. */
     private final long waitMs;
 
     private final LongFunction<PeerRecord> peers;
 
-    /** While this is its current epoch, this server needs the votes of all voters to decide. */
+    /**
+     * The epoch in which this server disclosed its log. Until it has a later epoch, it needs the votes of all voters to finish an election.
+     */
     private long disclosedEpoch = NOT_DISCLOSED;
 
     private long waitEndsMs = NOT_WAITING;
@@ -45,8 +50,8 @@ public final class ShortenedLogs {
     }
 
     /**
-     * True if the given servers are a quorum of every proposed member list that another voter has reported. That voter needs such a quorum
-     * too.
+     * True if the given servers are a quorum of every proposed member list that the other voters have sent. A voter that knows of a
+     * proposed list needs a quorum of that list too.
      */
     public boolean areQuorumOfProposals(Ensemble current, LongPredicate servers) {
         return current.voters().stream()
@@ -74,14 +79,14 @@ public final class ShortenedLogs {
         return deciders.isQuorum(voter -> peers.apply(voter).report() != null);
     }
 
-    /** True if the voter votes for a history that is older than {@code own}, both in the order of votes and by its last zxid. */
+    /** True if the voter's vote is older than {@code own} in two ways: it loses the usual vote comparison, and it has a lower zxid. */
     public boolean votesForOlder(long voter, Vote own) {
         Heard message = peers.apply(voter).inElection;
         if (message == null) {
             return false;
         }
-        Vote theirs = message.vote();
-        return theirs.zxid() >= 0 && own.isAheadOf(theirs) && own.zxid() > theirs.zxid();
+        Vote peerVote = message.vote();
+        return peerVote.zxid() >= 0 && own.isAheadOf(peerVote) && own.zxid() > peerVote.zxid();
     }
 
     /** True if the sender of the vote must be notified at once that this server may be withholding a log. */
@@ -97,14 +102,16 @@ public final class ShortenedLogs {
         return vote.zxid() == 0 && vote.peerEpoch() == 0;
     }
 
-    /** Until its current epoch changes, this server decides only after it has compared the votes of all voters. */
+    /**
+     * Makes this server compare the votes of all voters before it finishes an election. The rule applies until its current epoch changes.
+     */
     public void requireAllVoters(long currentEpoch) {
         disclosedEpoch = currentEpoch;
     }
 
     /**
-     * True if this server may end the election with the given vote. It can always join a quorum that has decided without it. A vote with a
-     * later epoch also proves such a decision.
+     * True if this server may finish the election with the given vote. It may always join a quorum that has elected a leader without it. A
+     * vote with a later epoch proves that such a quorum has existed.
      */
     boolean mayDecide(Candidacy candidacy, Vote vote, Quorums deciders, LongPredicate showsNoNewerData) {
         return candidacy.currentEpoch() > disclosedEpoch
@@ -116,9 +123,9 @@ public final class ShortenedLogs {
     }
 
     /**
-     * True if a quorum that agrees on the proposal must still wait for a voter with a withheld log to become a candidate. The wait is
-     * limited, because that log may be older, and a voter that has really lost its data may send the same report. A new round does not
-     * extend the limit.
+     * True if this server must still wait, although a quorum agrees on the proposal, because a voter with a withheld log may become a
+     * candidate. The wait is limited for two reasons: the withheld log may be older, and a voter that has really lost its data may send the
+     * same message. A new round does not extend the limit.
      */
     boolean awaitsCandidate(Vote proposal, Quorums deciders, long nowMs) {
         boolean mayBeWithheld = deciders.voters().stream()
