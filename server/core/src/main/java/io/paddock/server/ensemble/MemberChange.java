@@ -59,18 +59,19 @@ public final class MemberChange {
         return next.withVersion(version);
     }
 
-    /** Rejects addresses that the server could not read back from its file or could not bind, as far as that can be checked without DNS. */
+    /** Rejects addresses that the server could not bind, or could not parse again from its configuration file. Uses no DNS lookups. */
     private static void requireUsableListeners(Peer peer) {
         List<Listener> listeners = new ArrayList<>();
-        peer.addresses().forEach(at -> listeners.add(new Listener(at.host(), at.electionPort())));
-        Stream.of(peer.client(), peer.secureClient()).filter(Objects::nonNull).forEach(at -> {
-            Listener client = new Listener(at.host(), at.port());
+        peer.addresses().forEach(endpoint -> listeners.add(new Listener(endpoint.host(), endpoint.electionPort())));
+        Stream.of(peer.client(), peer.secureClient()).filter(Objects::nonNull).forEach(endpoint -> {
+            Listener client = new Listener(endpoint.host(), endpoint.port());
             if (listeners.stream().anyMatch(client::overlaps)) {
-                throw new IllegalArgumentException("server " + peer.sid() + " uses port " + at.port() + " twice");
+                throw new IllegalArgumentException("server " + peer.sid() + " uses port " + endpoint.port() + " twice");
             }
             listeners.add(client);
         });
-        if (listeners.stream().anyMatch(at -> NOT_IN_HOST.matcher(at.host()).find())) {
+        if (listeners.stream()
+                .anyMatch(endpoint -> NOT_IN_HOST.matcher(endpoint.host()).find())) {
             throw new IllegalArgumentException("a host of server " + peer.sid()
                     + " contains a space, a control character, a backslash or a bracket");
         }
@@ -155,22 +156,22 @@ public final class MemberChange {
     private static void requireUniqueAddresses(Collection<Peer> peers) {
         TreeMap<String, Long> owners = new TreeMap<>();
         for (Peer peer : peers) {
-            for (Peer.Address at : peer.addresses()) {
-                requireUnused(owners, at.host() + ":" + at.quorumPort(), peer.sid());
-                requireUnused(owners, at.host() + ":" + at.electionPort(), peer.sid());
+            for (Peer.Address endpoint : peer.addresses()) {
+                requireUnused(owners, endpoint.host() + ":" + endpoint.quorumPort(), peer.sid());
+                requireUnused(owners, endpoint.host() + ":" + endpoint.electionPort(), peer.sid());
             }
         }
     }
 
     private static void requireUniqueClientAddress(Peer joining, Collection<Peer> peers) {
-        Peer.ClientAddress at = joining.client();
-        if (at == null || LOCAL_HOSTS.matcher(at.host()).matches()) {
+        Peer.ClientAddress endpoint = joining.client();
+        if (endpoint == null || LOCAL_HOSTS.matcher(endpoint.host()).matches()) {
             return;
         }
         for (Peer other : peers) {
-            if (other.sid() != joining.sid() && at.equals(other.client())) {
+            if (other.sid() != joining.sid() && endpoint.equals(other.client())) {
                 throw new IllegalArgumentException("servers " + other.sid() + " and " + joining.sid()
-                        + " have the same address for clients, " + at.host() + ":" + at.port());
+                        + " have the same address for clients, " + endpoint.host() + ":" + endpoint.port());
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.List;
 public record MemberRules(int votersMin, boolean severalAddresses) {
 
     public void checkLine(Peer peer) throws InvalidMembers {
-        if (peer.addresses().stream().anyMatch(at -> at.quorumPort() == at.electionPort())) {
+        if (peer.addresses().stream().anyMatch(address -> address.quorumPort() == address.electionPort())) {
             throw new InvalidMembers(
                     "Client and election port must be different! Please update the configuration file on server."
                             + peer.sid(),

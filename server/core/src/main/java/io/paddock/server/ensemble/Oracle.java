@@ -17,12 +17,12 @@ public final class Oracle {
     public static final Oracle NONE = new Oracle(-1, () -> false);
 
     private final long self;
-    private final BooleanSupplier answer;
+    private final BooleanSupplier approval;
 
-    /** @param answer returns whether the server {@code self} may continue without the other voter now */
-    public Oracle(long self, BooleanSupplier answer) {
+    /** @param approval returns true if the server {@code self} may continue without the other voter now */
+    public Oracle(long self, BooleanSupplier approval) {
         this.self = self;
-        this.answer = answer;
+        this.approval = approval;
     }
 
     /** True if the ensemble has exactly two voters of equal weight. No other ensemble consults an oracle. */
@@ -55,18 +55,18 @@ public final class Oracle {
     }
 
     private Ensemble remaining(Ensemble members, LongPredicate present) {
-        boolean alone = suits(members)
+        boolean isOtherVoterAbsent = suits(members)
                 && members.isVoter(self)
                 && members.voters().stream().noneMatch(voter -> voter != self && present.test(voter));
-        return alone && answer.getAsBoolean()
+        return isOtherVoterAbsent && approval.getAsBoolean()
                 ? Ensemble.majority(members.version(), List.of(members.peer(self)))
                 : members;
     }
 
     /**
      * Returns the first epoch after {@code highest} that this server may lead. With an oracle, one voter uses the even epochs and the other
-     * uses the odd ones. Each voter may start an epoch without the other's promise, and two histories with the same zxids would be
-     * indistinguishable.
+     * uses the odd ones. Each voter may start an epoch without a promise from the other voter. If both used the same epoch, two different
+     * histories could have the same zxids.
      */
     public long epochAfter(long highest, Ensemble members) {
         long next = highest + 1;

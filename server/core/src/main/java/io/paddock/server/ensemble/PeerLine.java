@@ -72,8 +72,8 @@ public final class PeerLine {
     }
 
     /** Splits at colons, except within the brackets of an IPv6 address. Strips whitespace around each field. */
-    private static List<String> fields(String written) throws InvalidMembers {
-        String text = written.strip();
+    private static List<String> fields(String input) throws InvalidMembers {
+        String text = input.strip();
         List<String> fields = new ArrayList<>();
         String rest = text;
         if (text.startsWith("[")) {
