@@ -9,7 +9,8 @@ import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.peer.ZabOptions;
 
 /**
- * Builds this server's candidacy for an election, and uses the result to detect data from another ensemble.
+ * Builds the {@link Candidacy} with which this server enters an election. After an election, it checks whether this server's data belongs
+ * to another ensemble ({@link ForeignHistory}).
  *
  * <p>Owned by the replica thread.
  */
@@ -28,17 +29,20 @@ final class Candidate implements Promises.Election {
         this.foreignHistory = new ForeignHistory(3L * zab.initLimitMs() + zab.syncLimitMs() + zab.tickMs());
     }
 
-    Candidacy candidacy(boolean wasElectedInVain) {
+    Candidacy candidacy(boolean wasElectedWithoutFollowers) {
         Candidacy.Kind kind = kind();
         boolean fresh = history.fresh() && kind == Candidacy.Kind.VOTER;
-        return fresh ? Candidacy.FRESH : new Candidacy(kind, history.end(), history.votingEpoch(), wasElectedInVain);
+        return fresh
+                ? Candidacy.FRESH
+                : new Candidacy(kind, history.end(), history.votingEpoch(), wasElectedWithoutFollowers);
     }
 
     Candidacy.Kind kind() {
         if (self.configuration().current().isVoter(self.sid())) {
             return Candidacy.Kind.VOTER;
         } else if (self.quorums().isVoter(self.sid())) {
-            return Candidacy.Kind.SUPPORTER; // Without supporters, the proposed members may have no quorum.
+            // This server is a voter only in the proposed member list. That list may have no quorum without its vote.
+            return Candidacy.Kind.SUPPORTER;
         }
         return self.voter() ? Candidacy.Kind.STRANGER : Candidacy.Kind.OBSERVER;
     }

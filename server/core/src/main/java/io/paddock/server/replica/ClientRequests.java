@@ -41,7 +41,8 @@ import java.util.Random;
 
 /**
  * Receives the requests of this server's clients, passes them to the current role, and responds when their transactions are applied.
- * Requests arrive only while the server serves clients or holds their connections ({@link ConnectionHold}).
+ * Requests arrive only while the server serves clients or during a <em>hold</em>, in which it keeps their connections open between two
+ * leaders ({@link ConnectionHold}).
  *
  * <p>Owned by the replica thread.
  */
@@ -69,7 +70,7 @@ public final class ClientRequests {
     /** Null unless this server leads. */
     private Sequencer sequencer;
 
-    /** Recreated in each role, because only a serving server knows all sessions. */
+    /** Generates session IDs. Recreated in each role, because it must avoid the IDs in use, and only a serving server knows all of them. */
     private SessionIds sessionIds;
 
     private boolean sessionIdsAreCurrent;
@@ -200,8 +201,8 @@ public final class ClientRequests {
         long id = txn.header().sessionId();
         OpCode type = txn.header().type();
         if (type == OpCode.CREATE_SESSION && isOwnRequest) {
-            // The client could not ping while it waited. Only this server reports the activity, because a late report
-            // from another server would prolong a dead session.
+            // The client could not ping while it waited, so the creation counts as activity. Only the client's own
+            // server reports this activity, because a late report from another server would prolong a dead session.
             serving.touched(id, time.nowMs());
         } else if (type == OpCode.CLOSE_SESSION) {
             stream.closed(id);
@@ -223,7 +224,8 @@ public final class ClientRequests {
             int timeoutMs = outcome.err() == 0 ? state.tree().sessions().getOrDefault(request.sessionId(), 0) : 0;
             stream.opened(new SessionOpened(pending.attachment().connection(), request.sessionId(), timeoutMs));
         } else if (request.origin() != null) {
-            // Check this first: another connection's transaction need not match this request's operations.
+            // Check first whether the session has moved. The transaction may then come from another connection, and may
+            // not match the operations of this request.
             boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code()
                     || pending.mayBeOfAnotherConnection(txn.txn(), attachments.lastMarker(request.sessionId()));
             if (request.type() == OpCode.CLOSE_SESSION && pending.isAttached()) {
@@ -238,7 +240,7 @@ public final class ClientRequests {
         }
     }
 
-    /** Appends the changes and responses collected so far to the stream, as one batch. */
+    /** Appends the changes and responses collected so far to the {@link AppliedStream}, as one batch for the client event loops. */
     Applied publish(EnsembleRole role) {
         Applied batch = stream.end(state.tree(), offersTracking());
         batch.closedSessions().forEach(attachments::onSessionEnded);
@@ -248,9 +250,9 @@ public final class ClientRequests {
     }
 
     /**
-     * True if clients may track their writes, which requires that an old connection is fenced permanently. In an ensemble, only session
-     * markers do that. With local sessions, markers are not enough: a leader mistakes a late write of a closed session for a write of a
-     * local session.
+     * True if clients may use write tracking, with which they learn the result of a write after losing a connection. That requires that the
+     * old connection can never write again. In an ensemble, only a {@link SessionMarker} guarantees this. If local sessions are enabled,
+     * markers are not enough, because a leader would mistake a late write of a closed session for a write of a local session.
      */
     private boolean offersTracking() {
         return (standalone || hold.isActive() || serving.usesMarkers())

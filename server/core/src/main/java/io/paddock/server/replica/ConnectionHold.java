@@ -19,9 +19,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps this server's client connections open from the end of one serving role to the start of the next (decision 0016). During a
- * <em>hold</em>, clients read the committed tree, and their writes and syncs wait. Closing a connection is always safe, and this class
- * decides when it is necessary. The same deadlines apply to a server that keeps its role while it is cut off from the quorum.
+ * Keeps this server's client connections open from the end of one serving role to the start of the next (decision 0016). This period is
+ * called a <em>hold</em>. During a hold, clients read the committed tree, and their writes and syncs wait. Closing a connection is always
+ * safe, and this class decides when it is necessary, for example at a deadline shortly before the session could expire. The same deadlines
+ * apply to a server that keeps its role while it is cut off from the quorum.
+ *
+ * <p>The deadlines depend on <em>confirmed</em> activity. Each server reports its active sessions to the leader, and the leader confirms
+ * the reports while it has a quorum ({@link ReportConfirmation}).
  *
  * <p>Owned by the replica thread.
  */
@@ -37,7 +41,7 @@ final class ConnectionHold {
     private final StepTime time;
     private final Consumer<HoldResult> onEnd;
 
-    /** The leadership under which the connections were last served; null unless they are held. */
+    /** The leadership under which this server last served the connections; null unless a hold is active. */
     private Leadership former;
 
     private long formerEpoch;
@@ -87,10 +91,11 @@ final class ConnectionHold {
      * @param timeoutsMs the global sessions, with the timeouts that they were created with
      */
     void begin(EnsembleRole ended, Map<Long, Integer> timeoutsMs, LocalSessions locals) {
-        if (!isActive()) { // Otherwise the role ended before its barrier completed, and has sent no request.
+        // If a hold is already active, the role ended before the hold did (see onServing), and has sent no request.
+        if (!isActive()) {
             former = ended.leadership();
             formerEpoch = RoleMachine.epochOf(ended);
-            sentDirectly = isLinkedToLeader(ended);
+            sentDirectly = isConnectedToLeader(ended);
             beganMs = time.memberMs();
             sentWritesAtStart = requests.sentWrites();
         }
@@ -109,11 +114,13 @@ final class ConnectionHold {
     private void prepareForNewLeader(Map<Long, Integer> timeoutsMs) {
         attachments.cancelResumptions();
         for (Attachment attachment : attachments.all()) {
-            // The next leader may lack the marker, and then nothing fences the older connections.
+            // The connection's SessionMarker is not applied yet, and the next leader may not have it. Nothing would
+            // then stop the session's older connections from writing.
             if (attachment.awaitsMarker()) {
                 attachments.close(attachment, CloseReason.UNKNOWN_OUTCOME);
             }
-            // A new leader knows only the logged timeout. The client must reconnect to get the longer one again.
+            // A new leader knows only the timeout with which the session was created. The client has negotiated a
+            // longer timeout since, and must reconnect to negotiate it again.
             if (attachment.timeoutMs() > timeoutsMs.getOrDefault(attachment.sessionId(), Integer.MAX_VALUE)) {
                 attachments.close(attachment, CloseReason.SESSION_TIMEOUT);
             }
@@ -122,8 +129,9 @@ final class ConnectionHold {
     }
 
     /**
-     * Extends each {@code ResponseLease} according to the activity that the role has confirmed. Call only after all commits have been
-     * applied, because a confirmation does not list a session whose expiry was already committed.
+     * Extends the time for which each connection may send responses ({@code ResponseLease}), according to the activity that the leader has
+     * confirmed. Call only after all commits have been applied. A confirmation lists the sessions that are about to expire, but omits a
+     * session whose expiry is already committed.
      */
     void confirm(EnsembleRole role) {
         ReportConfirmation confirmation = role.confirmation();
@@ -189,8 +197,9 @@ final class ConnectionHold {
         }
         attachments.reportAgain(serving);
         if (isFormer(role.leadership()) && requests.sentWrites() > 0) {
-            // This leader may still commit the sent writes. If it has already been replaced, it never responds to the
-            // barrier.
+            // The leader is the same as before, so it may still commit the writes that were sent to it. Send a barrier,
+            // which is a sync that waits for those writes. If the leader has been replaced meanwhile, it never
+            // responds.
             requests.sendBarrier(serving);
         } else {
             resume(serving);
@@ -202,26 +211,26 @@ final class ConnectionHold {
      * barrier.
      */
     void onBarrierPassed(EnsembleRole role, Serving serving) {
-        // A leader closes a server's old connection when the new one opens, but only if both connections go directly to
-        // the leader.
-        if (!sentDirectly || !isLinkedToLeader(role)) {
+        // A leader closes this server's old connection when the new one opens, so no old write can arrive after the
+        // barrier. That does not hold if either connection goes through an observer master.
+        if (!sentDirectly || !isConnectedToLeader(role)) {
             requests.giveUpSentWrites();
         }
         resume(serving);
     }
 
-    private static boolean isLinkedToLeader(EnsembleRole role) {
+    private static boolean isConnectedToLeader(EnsembleRole role) {
         return role instanceof InSync learner && learner.master().sid() == learner.leaderSid();
     }
 
     private void resume(Serving serving) {
         former = null;
-        int answered = sentWritesAtStart - requests.sentWrites();
+        int completed = sentWritesAtStart - requests.sentWrites();
         int forwarded = requests.resume(serving);
-        onEnd.accept(new HoldResult(null, time.memberMs() - beganMs, answered, forwarded));
+        onEnd.accept(new HoldResult(null, time.memberMs() - beganMs, completed, forwarded));
     }
 
-    /** Ends an active hold, and with it the term (the period of serving clients). After this call, no client can read the tree. */
+    /** Aborts an active hold, so that all client connections are closed. After this call, no client can read the tree. */
     void abandon(CloseReason reason) {
         if (isActive()) {
             former = null;
@@ -230,7 +239,7 @@ final class ConnectionHold {
         }
     }
 
-    /** Called when the term has ended. Discards all pending requests and connections. */
+    /** Called when this server has stopped serving its clients. Discards all pending requests and connections. */
     void forgetClients() {
         cutOff = false;
         requests.clear();

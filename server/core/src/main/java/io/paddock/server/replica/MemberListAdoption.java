@@ -8,7 +8,10 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import java.util.function.BooleanSupplier;
 
-/** A server without a leader adopts a newer member list from a notification, because it may be the only server that has missed a reconfig. */
+/**
+ * Lets a server without a leader adopt a newer member list from an election notification. The server may be the only one that has missed a
+ * reconfig.
+ */
 final class MemberListAdoption {
 
     private MemberListAdoption() {}
@@ -16,36 +19,36 @@ final class MemberListAdoption {
     /**
      * Returns true if the election must not see the notification, because the election will restart with different members.
      *
-     * @param mayAdopt called only if the sender's list is newer
+     * @param mayAdopt returns whether the list may be adopted now; called only if the sender's list is newer
      */
     static boolean tryAdopt(
             Self self, long from, Notification notification, BooleanSupplier mayAdopt, PeerWorld world) {
-        Configuration ours = self.configuration();
+        Configuration own = self.configuration();
         String text = notification.configuration();
-        if (!ours.changeable() || text == null || ours.isCurrent(text)) {
+        if (!own.changeable() || text == null || own.isCurrent(text)) {
             return false;
         }
-        Ensemble theirs;
+        Ensemble received;
         Ensemble proposed;
         try {
-            theirs = EnsembleText.read(text);
+            received = EnsembleText.read(text);
             proposed = EnsembleText.proposed(text);
         } catch (MalformedRecord unreadable) {
             return false; // The election reports the malformed list.
         }
-        if (ours.current().peer(from) != null) {
-            ours.learnHosts(theirs);
+        if (own.current().peer(from) != null) {
+            own.learnHosts(received);
         }
-        boolean membersDiffer = !theirs.sameMembers(ours.current());
-        boolean later = theirs.version() > ours.current().version();
-        if (later && !mayAdopt.getAsBoolean()) {
+        boolean membersDiffer = !received.sameMembers(own.current());
+        boolean isNewer = received.version() > own.current().version();
+        if (isNewer && !mayAdopt.getAsBoolean()) {
             return true;
         }
-        ours.activate(theirs, world);
-        if (proposed != null && !ours.current().isVoter(self.sid()) && proposed.isVoter(self.sid())) {
+        own.activate(received, world);
+        if (proposed != null && !own.current().isVoter(self.sid()) && proposed.isVoter(self.sid())) {
             // The servers that have logged the proposal may need this server for a quorum.
-            ours.propose(proposed, world);
+            own.propose(proposed, world);
         }
-        return later && membersDiffer;
+        return isNewer && membersDiffer;
     }
 }

@@ -47,7 +47,7 @@ public final class Participation {
     private final FailoverPolicy failover;
     private final RoleMachine machine;
 
-    /** {@code random} determines the pauses between elections, so each server needs its own seed. */
+    /** @param random determines the pauses between elections, so each server needs its own seed */
     Participation(
             Self self,
             FastElection election,
@@ -83,25 +83,28 @@ public final class Participation {
         recovery.onTick(role(), nowMs(), this::send, world);
     }
 
-    /** Returns the members that have recently reported a history that a recovery has separated from this server's. */
+    /**
+     * Returns the members whose history differs from this server's history because of a {@code paddock recover}. See
+     * {@link OtherHistories}.
+     */
     public List<OtherHistories.Server> otherHistories() {
         return recovery.otherHistories(nowMs());
     }
 
     private void applyFailoverPolicy() {
         boolean suspected = failover.suspectsLeader();
-        Looking left = failover.onTick(role(), nowMs());
+        Looking nextRole = failover.onTick(role(), nowMs());
         if (role() instanceof InSync learner && suspected != failover.suspectsLeader()) {
             world.suspects(learner.master(), !suspected);
         }
-        if (left == null) {
+        if (nextRole == null) {
             return;
         } else if (role() instanceof InSync learner) {
             world.unlink(learner.link(), "silence");
         } else {
-            ((Joining) role()).disconnect(left.why(), world);
+            ((Joining) role()).disconnect(nextRole.why(), world);
         }
-        machine.become(left);
+        machine.become(nextRole);
     }
 
     /** See {@link FailoverPolicy#releasesClients}. */
@@ -121,7 +124,10 @@ public final class Participation {
         }
     }
 
-    /** Whether other servers may fetch a recovered snapshot here. The quorum port must then be open in every role. */
+    /**
+     * True if other servers may fetch the snapshot that {@code paddock recover} has written on this server. The quorum port must then be
+     * open in every role.
+     */
     public boolean offersSnapshot() {
         return recovery.offersSnapshot();
     }
@@ -131,10 +137,10 @@ public final class Participation {
     }
 
     public void onNotification(long from, Notification sent) {
-        DisasterRecovery.Screened heard = recovery.screen(from, sent, role(), nowMs(), this::send);
+        DisasterRecovery.Screened screened = recovery.screen(from, sent, role(), nowMs(), this::send);
         machine.become(recovery.resignIfRefused(role(), nowMs(), world));
         machine.dropSupersededData();
-        Notification notification = heard.notification();
+        Notification notification = screened.notification();
         if (notification.state() == PeerState.LOOKING) {
             HistoryEnd vote = new HistoryEnd(
                     notification.vote().peerEpoch(), notification.vote().zxid());
@@ -142,21 +148,21 @@ public final class Participation {
             role().onVoteHeard(from, notification.vote().leader(), nowMs());
         }
         failover.onNotification(role(), from, notification, nowMs());
-        if (!tryAdoptMembers(from, heard)) {
+        if (!tryAdoptMembers(from, screened)) {
             election.onNotification(from, notification, nowMs(), this::send);
             self.configuration().isInForceAs(election.configurationVersion());
         }
         machine.settle();
-        if (machine.phase() == Phase.ELECTING && recovery.acceptsOffer(heard)) {
+        if (machine.phase() == Phase.ELECTING && recovery.acceptsOffer(screened)) {
             machine.become(Looking.forAppointed(from, "fetching the recovered snapshot from server " + from));
             machine.settle();
         }
     }
 
-    private boolean tryAdoptMembers(long from, DisasterRecovery.Screened heard) {
-        BooleanSupplier mayAdopt = () -> recovery.prepareForList(heard, machine::lookAgain, world);
+    private boolean tryAdoptMembers(long from, DisasterRecovery.Screened screened) {
+        BooleanSupplier mayAdopt = () -> recovery.prepareForList(screened, machine::lookAgain, world);
         return role() instanceof Looking
-                && MemberListAdoption.tryAdopt(self, from, heard.notification(), mayAdopt, world);
+                && MemberListAdoption.tryAdopt(self, from, screened.notification(), mayAdopt, world);
     }
 
     /** Called when the election port of the given peer is found to be reachable or unreachable. */
@@ -168,9 +174,9 @@ public final class Participation {
         machine.settle();
     }
 
-    public void onLinked(long link, long dialled) {
-        if (dialled != EnsembleRole.INBOUND || !recovery.tryHold(link)) {
-            step(current -> current.onLinked(link, dialled, nowMs(), world));
+    public void onLinked(long connectionId, long targetSid) {
+        if (targetSid != EnsembleRole.INBOUND || !recovery.tryHold(connectionId)) {
+            step(current -> current.onLinked(connectionId, targetSid, nowMs(), world));
         }
     }
 
@@ -178,29 +184,29 @@ public final class Participation {
         step(current -> current.onDialFailed(nowMs(), world));
     }
 
-    public void onUnlinked(long link, String why) {
-        recovery.onUnlinked(link);
-        step(current -> current.onUnlinked(link, why, nowMs(), world));
+    public void onUnlinked(long connectionId, String reason) {
+        recovery.onUnlinked(connectionId);
+        step(current -> current.onUnlinked(connectionId, reason, nowMs(), world));
     }
 
-    void onPacket(long link, QuorumPacket packet) {
+    void onPacket(long connectionId, QuorumPacket packet) {
         step(current -> {
             try {
-                if (recovery.tryRelease(link, packet, nowMs(), world)) {
-                    return current.onLinked(link, EnsembleRole.INBOUND, nowMs(), world)
-                            .onPacket(link, packet, nowMs(), world);
+                if (recovery.tryRelease(connectionId, packet, nowMs(), world)) {
+                    return current.onLinked(connectionId, EnsembleRole.INBOUND, nowMs(), world)
+                            .onPacket(connectionId, packet, nowMs(), world);
                 }
-                return current.onPacket(link, packet, nowMs(), world);
+                return current.onPacket(connectionId, packet, nowMs(), world);
             } catch (ProtocolViolation | MalformedRecord e) {
-                world.unlink(link, e.getMessage());
-                return current.onUnlinked(link, e.getMessage(), nowMs(), world);
+                world.unlink(connectionId, e.getMessage());
+                return current.onUnlinked(connectionId, e.getMessage(), nowMs(), world);
             }
         });
     }
 
     /** Called when every packet that arrived on this connection before {@link PeerWorld#catchUp} has been delivered. */
-    public void onCaughtUp(long link) {
-        step(current -> current.onCaughtUp(link, nowMs(), world));
+    public void onCaughtUp(long connectionId) {
+        step(current -> current.onCaughtUp(connectionId, nowMs(), world));
     }
 
     void onLogSynced(long zxid) {
@@ -239,8 +245,8 @@ public final class Participation {
     }
 
     /** Called when a snapshot transfer over this connection has made progress. */
-    public void onPartMoved(long link) {
-        step(current -> current.onPartMoved(link, nowMs()));
+    public void onPartMoved(long connectionId) {
+        step(current -> current.onPartMoved(connectionId, nowMs()));
     }
 
     /** Called when writing a snapshot to disk has made progress. */
@@ -274,9 +280,9 @@ public final class Participation {
                 && !configuration().changes();
     }
 
-    /** Ends the leadership. A later event starts the next election, once the disk is idle. */
-    void stepDown(String why) {
-        machine.stopServing(why);
+    /** Makes this leader step down. A later event starts the next election, once the disk is idle. */
+    void stepDown(String reason) {
+        machine.stopServing(reason);
     }
 
     void continueTransfer() {

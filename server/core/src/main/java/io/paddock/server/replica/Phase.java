@@ -12,13 +12,16 @@ import java.util.Set;
 enum Phase {
     /** The server has started, or has left a role or an election. It has not checked yet what it must wait for. */
     UNATTACHED,
-    /** An observer without a log has become a voter. It applies its commits and starts a snapshot before it votes (hazard H15). */
+    /**
+     * An observer that kept no transaction log has become a voter. It applies its commits and starts a snapshot before it votes (hazard
+     * H15).
+     */
     RESUMING_LOG,
-    /** The server has failed to lead or to follow, and lets the others elect first (hazard H31). */
+    /** The server has failed to lead or to follow, and pauses so that the other servers can elect a leader first (hazard H31). */
     BACKING_OFF,
     /** The server waits for pending disk writes, so that its vote claims only data that would survive a crash (hazards H8 and H9). */
     AWAITING_DISK,
-    /** An election is in progress. It ends at once if a leader was appointed. */
+    /** An election is in progress. It finishes at once if the next leader is already known, for example after a leadership transfer. */
     ELECTING,
     /** The server has won the election, and is synchronizing a quorum with its epoch and history. */
     ESTABLISHING,

@@ -47,14 +47,17 @@ import java.util.function.Consumer;
  * ({@link StateMachine}), and its clients' requests ({@link ClientRequests}).
  *
  * <p>An event that affects only the role goes to {@link #participation}, and a request goes to {@link #clients}. The events that this class
- * handles can commit transactions or replace the tree. A step ends with {@link #applyCommitted} under the tree lock, or
- * {@linkplain #mayApplyLater defers that call to a later step}.
+ * handles can commit transactions or replace the tree. {@link ReplicaDriver} delivers the events in batches called <em>steps</em>. A step
+ * ends with {@link #applyCommitted} under the tree lock, or {@linkplain #mayApplyLater defers that call to a later step}.
+ *
+ * <p>During a leader change, the server can keep its client connections open ({@link ConnectionHold}). These <em>held</em> clients continue
+ * to read the tree, so they must be disconnected before the tree is replaced or shows transactions that may be lost.
  *
  * <p>Owned by the replica thread.
  */
 public final class Replica {
 
-    /** The limit on commits whose apply is deferred: about 10,000 short transactions, which take about 10 ms to apply. */
+    /** The maximum size of the commits that may wait to be applied: about 10,000 short transactions, which take about 10 ms to apply. */
     private static final long DEFERRED_BYTES_MAX = 2 << 20;
 
     private final StepTime time = new StepTime();
@@ -124,10 +127,10 @@ public final class Replica {
             ReplicaListener listener,
             Beginning beginning) {
         long sid = options.serverId();
-        Ensemble itself = Ensemble.majority(0, List.of(new Peer(sid, List.of(), true, null)));
+        Ensemble singleServer = Ensemble.majority(0, List.of(new Peer(sid, List.of(), true, null)));
         History history = new History(0, 0, tree.lastZxid(), new RecentTxns(0, tree.lastZxid(), List.of()));
-        Self self = new Self(sid, Configuration.fixed(itself), ZabOptions.alone(options.tickMs()), history);
-        FastElection election = new FastElection(sid, itself, itself, "", ElectionOptions.DEFAULTS);
+        Self self = new Self(sid, Configuration.fixed(singleServer), ZabOptions.alone(options.tickMs()), history);
+        FastElection election = new FastElection(sid, singleServer, singleServer, "", ElectionOptions.DEFAULTS);
         PeerWorld world = new StandaloneWorld(log);
         Replica replica = new Replica(tree, acls, prepareOptions, options, self, election, world, listener, beginning);
         replica.onTick();
@@ -181,7 +184,7 @@ public final class Replica {
         return state.tree();
     }
 
-    /** Returns the end of the stream, where a new event loop starts reading. */
+    /** Returns the latest batch of the stream of applied changes. A new client event loop starts reading there. */
     public Applied tail() {
         return state.stream().tail();
     }
@@ -257,15 +260,18 @@ public final class Replica {
     }
 
     /** Handles a packet from another server. A SNAP packet is delivered only after the snapshot that follows it has been received. */
-    public void onPacket(long link, QuorumPacket packet) {
+    public void onPacket(long connectionId, QuorumPacket packet) {
         if (hold.isActive() && role() instanceof Synchronizing && replacesTree(packet)) {
             hold.abandon(CloseReason.SNAPSHOT);
         }
-        participation.onPacket(link, packet);
+        participation.onPacket(connectionId, packet);
         clients.serving().afterCommits();
     }
 
-    /** Log parts from a leader that is not established count too, because the tree will then show transactions that may be lost. */
+    /**
+     * True if the packet requires disconnecting the held clients. That includes a LOG_PART from a leader that is not established yet,
+     * because the tree will then show transactions that may be lost.
+     */
     private boolean replacesTree(QuorumPacket packet) {
         return packet.type() == PacketType.SNAP
                 || (packet.type() == PacketType.LOG_PART && packet.zxid() == 0)
@@ -286,8 +292,8 @@ public final class Replica {
     }
 
     /**
-     * Sets a leader's limit on uncommitted transactions, but never above the limit from the memory budget. A follower reports the limit to
-     * its leader with the next tick.
+     * Sets the limit on the size of uncommitted transactions. A leader enforces this limit or the limit from its memory budget, whichever
+     * is lower. A follower reports the limit to its leader with the next tick.
      */
     public void limitUncommitted(long bytes) {
         history.limitOutstanding(Math.min(bytes, uncommittedBytesMax));
@@ -363,31 +369,31 @@ public final class Replica {
      * proposals. The tree gets a new epoch, because clients have seen zxids of both histories and reconnect only to a
      * server that is not behind them.
      */
-    public void restore(Tree given) {
+    public void restore(Tree snapshot) {
         require(participation.isSoleLeader(), "a restore replaces a history that other servers have");
         applyNow();
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
-        prepareRestore(given);
-        recovery.onRestoredTree(given, world);
-        world.runExclusive(() -> state.adoptTree(given));
-        history.restore(given.lastZxid(), world);
+        prepareRestore(snapshot);
+        recovery.onRestoredTree(snapshot, world);
+        world.runExclusive(() -> state.adoptTree(snapshot));
+        history.restore(snapshot.lastZxid(), world);
     }
 
     /**
      * Gives an operator's snapshot a zxid that is higher than any zxid of this server and of the server that took the snapshot. The
-     * snapshot's sessions continue, as in ZooKeeper, unless this server has seen them end: another client may have acquired their locks
-     * since.
+     * snapshot's sessions remain open, as in ZooKeeper. The exception is a session that this server has already seen closed or expired,
+     * because another client may have acquired its locks since.
      */
-    public void prepareRestore(Tree given) {
-        if (tree().lastZxid() >= given.lastZxid()) {
-            given.endSessions(id -> !tree().sessions().containsKey(id));
+    public void prepareRestore(Tree snapshot) {
+        if (tree().lastZxid() >= snapshot.lastZxid()) {
+            snapshot.endSessions(id -> !tree().sessions().containsKey(id));
         }
         long own = Math.max(history.acceptedEpoch(), Zxid.epoch(history.end()));
-        long ageMs = given.newestTimeMs() == 0 ? 0 : time.wallMs() - given.newestTimeMs();
-        long epoch = Math.max(EpochMargin.above(own, 0), EpochMargin.above(Zxid.epoch(given.lastZxid()), ageMs));
-        given.lastZxid(Zxid.of(epoch, 0));
-        recovery.prepareRestore(given, epoch, time.wallMs());
+        long ageMs = snapshot.newestTimeMs() == 0 ? 0 : time.wallMs() - snapshot.newestTimeMs();
+        long epoch = Math.max(EpochMargin.above(own, 0), EpochMargin.above(Zxid.epoch(snapshot.lastZxid()), ageMs));
+        snapshot.lastZxid(Zxid.of(epoch, 0));
+        recovery.prepareRestore(snapshot, epoch, time.wallMs());
     }
 
     private long newestAppliedMs() {
@@ -399,9 +405,9 @@ public final class Replica {
     }
 
     /**
-     * Enters or leaves read-only mode. The mode must end before this server follows or leads, because the tree then changes.
+     * Enters or leaves read-only mode. The server must leave the mode before it follows or leads, because the tree then changes.
      *
-     * @return false if the server cannot enter the mode: it has no data, or it serves or holds clients
+     * @return false if the server cannot enter the mode: it has no data, it is serving, or it has held clients
      */
     public boolean onReadOnly(boolean begins) {
         if (begins && (history.blank() || history.isBeingRewritten() || serves() || hold.isActive())) {
@@ -411,7 +417,7 @@ public final class Replica {
         return true;
     }
 
-    /** Closes the connections that this server holds, if there are any. */
+    /** Closes the client connections that this server is keeping open during a leader change, if there are any. */
     public void closeHeldClients(CloseReason reason) {
         hold.abandon(reason);
     }

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
  * <ol>
  *   <li>passes a bounded number of inputs to the replica, and a tick if one is due;
  *   <li>hands all new proposals to the log as one batch;
- *   <li>applies all commits during one hold of the tree lock, and notifies the client event loops once.
+ *   <li>applies all commits under a single acquisition of the tree lock, and notifies the client event loops once.
  * </ol>
  *
- * <p><b>Deferred apply.</b> If readers hold the tree lock, the driver leaves the commits to a later step. Otherwise one client that
- * lists a million children would stall the log and the other servers. {@link Replica#mayApplyLater} decides when deferring is safe.
+ * <p><b>Deferred apply.</b> If readers hold the tree lock, the driver leaves the commits to a later step. Otherwise one client that lists a
+ * million children would stall the log and the other servers. {@link Replica#mayApplyLater} decides when deferring is safe.
  *
  * <p>Deterministic: the caller supplies the inputs, the time and the lock. Owned by the replica thread.
  */
@@ -30,7 +30,7 @@ public final class ReplicaDriver {
         /** Notifies the client event loops that the {@code Applied} stream may have grown. */
         void wakeClientLoops();
 
-        /** True if the server still serves the clients that connected in the given term (period of serving). */
+        /** True if the given term is the current one. A term is an uninterrupted period in which the server serves its clients. */
         boolean accepts(long term);
     }
 
@@ -40,21 +40,24 @@ public final class ReplicaDriver {
     /** A step reads no further input after proposing this many bytes, because no proposal is sent before the step ends. */
     static final long STEP_BYTES = 4 << 20;
 
-    /** A step reads no further input after this many submissions. The log writes them while the next ones are prepared. */
+    /**
+     * A step reads no further input after this many client requests. The log can then write their proposals while the next step prepares
+     * more.
+     */
     static final int STEP_SUBMISSIONS = 128;
 
     /** The longest time that shutdown waits for outstanding proposals. A leader without followers would otherwise wait forever. */
     static final long DRAIN_MS = 5_000;
 
     /**
-     * Apply is deferred for at most {@code tickTime} divided by this. Event loops that wait for the tree lock cannot report heartbeats,
-     * and the session clock keeps running meanwhile.
+     * Applying commits is deferred for at most {@code tickTime} divided by this number. Event loops that wait for the tree lock cannot
+     * report their clients' heartbeats, so a longer delay could expire sessions.
      */
     private static final int DEFERRALS_PER_TICK_TIME = 10;
 
     private static final int TICKS_PER_TICK_TIME = 20;
 
-    /** Timeouts between servers are much shorter than session timeouts. */
+    /** The longest tick interval in an ensemble. It is short, because timeouts between servers are much shorter than session timeouts. */
     private static final long ENSEMBLE_TICK_INTERVAL_MS_MAX = 20;
 
     private final long tickIntervalMs;
@@ -119,7 +122,7 @@ public final class ReplicaDriver {
     public void step(Supplier<ReplicaInput> inputs, long monotonicMs, long sessionMs, long wallMs) {
         nowMs = monotonicMs;
         replica.at(monotonicMs, sessionMs, wallMs);
-        takeInputs(inputs);
+        processInputs(inputs);
         if (nowMs >= nextTickMs) {
             nextTickMs = nowMs + tickIntervalMs;
             replica.onTick();
@@ -141,7 +144,7 @@ public final class ReplicaDriver {
         return stopping && (replica.outstanding() == 0 || nowMs > stopDeadlineMs);
     }
 
-    private void takeInputs(Supplier<ReplicaInput> inputs) {
+    private void processInputs(Supplier<ReplicaInput> inputs) {
         appendedBytes = 0;
         int submissions = 0;
         for (int i = 0; i < STEP_INPUTS_MAX && appendedBytes < STEP_BYTES && submissions < STEP_SUBMISSIONS; i++) {
@@ -150,11 +153,13 @@ public final class ReplicaDriver {
                 break;
             } else if (input instanceof ReplicaInput.Requests batch) {
                 submissions += batch.submissions().size();
-                take(batch);
+                processBatch(batch);
             } else if (input instanceof ReplicaInput.LogSynced synced) {
                 replica.onLogSynced(synced.zxid());
                 if (replica.hasNews()) {
-                    break; // These clients get their responses while the remaining requests are prepared.
+                    // Finish the step now, so that the clients of the committed writes get their responses before the
+                    // remaining requests are prepared.
+                    break;
                 }
             } else if (input instanceof ReplicaInput.Event event) {
                 event.action().run();
@@ -169,7 +174,7 @@ public final class ReplicaDriver {
         }
     }
 
-    private void take(ReplicaInput.Requests batch) {
+    private void processBatch(ReplicaInput.Requests batch) {
         listener.onTaken(batch);
         if (!stopping && host.accepts(batch.term())) {
             batch.submissions().forEach(this::submit);

@@ -8,7 +8,8 @@ public sealed interface ReplicaInput {
     /**
      * A batch of requests from one client event loop.
      *
-     * @param term the period of serving in which the clients connected; a batch of another term is dropped
+     * @param term identifies the uninterrupted period of serving in which the clients connected; the driver drops a batch from another
+     *     period
      * @param postedNanos when the batch was queued, only for metrics
      */
     record Requests(List<Submission> submissions, long term, long postedNanos) implements ReplicaInput {}
@@ -16,7 +17,10 @@ public sealed interface ReplicaInput {
     /** The log is on disk up to and including {@code zxid}. */
     record LogSynced(long zxid) implements ReplicaInput {}
 
-    /** An action that runs inside a step: packets from other servers, a finished disk operation or an operator's query. */
+    /**
+     * An action that runs on the replica thread. It delivers packets from other servers, reports a finished disk operation, or runs an
+     * operator's query.
+     */
     record Event(Runnable action) implements ReplicaInput {}
 
     /** Starts the shutdown. The replica finishes the writes in flight and drops later requests. */

@@ -24,8 +24,8 @@ import java.util.Random;
 /**
  * The state machine of leader changes. It holds this server's role and {@link Phase}, and nothing else changes them.
  *
- * <p>A role chooses its own successor, which {@link #become} installs. Only {@link Looking} does not: {@link #settle} takes it through the waiting
- * phases and the election.
+ * <p>Each role returns the next role from its event methods, and {@link #become} installs that role. The exception is {@link Looking}:
+ * {@link #settle} moves a looking server through the waiting phases and the election.
  *
  * <p>Owned by the replica thread.
  */
@@ -35,7 +35,7 @@ final class RoleMachine {
     interface Listener {
         void transition(EnsembleRole from, EnsembleRole to);
 
-        /** Called when the role continues in the next epoch. */
+        /** Called when a zxid rollover has started a new epoch without a role change. */
         void goesOn(EnsembleRole role);
     }
 
@@ -43,7 +43,7 @@ final class RoleMachine {
     private final History history;
     private final boolean standalone;
     private final FastElection election;
-    private final ElectionEffects port;
+    private final ElectionEffects electionPort;
     private final PeerWorld world;
     private final Listener listener;
     private final StepTime time;
@@ -65,7 +65,7 @@ final class RoleMachine {
     RoleMachine(
             Self self,
             FastElection election,
-            ElectionEffects port,
+            ElectionEffects electionPort,
             PeerWorld world,
             Listener listener,
             FailoverPolicy failover,
@@ -75,7 +75,7 @@ final class RoleMachine {
         this.history = self.history();
         this.standalone = world instanceof StandaloneWorld;
         this.election = election;
-        this.port = port;
+        this.electionPort = electionPort;
         this.world = world;
         this.listener = listener;
         this.time = time;
@@ -102,7 +102,10 @@ final class RoleMachine {
         return masters;
     }
 
-    /** Call after each event. An election can end as soon as it starts, so each start is followed by another pass. */
+    /**
+     * Makes all transitions that are due. Call after each event. An election can finish as soon as it starts, so the loop runs again after
+     * starting one.
+     */
     void settle() {
         do {
             updateWithheldVote();
@@ -119,8 +122,9 @@ final class RoleMachine {
     // The phases.
 
     /**
-     * A voter forgets a proposed member list that is not in its log, because a leader does not need a quorum of that list. A server that is
-     * a voter only in the proposed list keeps it, because the other servers may need its vote.
+     * Handles the phases before an election. A voter discards a proposed member list that is not in its log, because a leader does not need
+     * a quorum of that list. A server that is a voter only in the proposed list keeps the list, because the other servers may need its
+     * vote.
      */
     private void whileWaiting() {
         if (history.atRest() && candidate.kind() == Candidacy.Kind.VOTER) {
@@ -156,7 +160,7 @@ final class RoleMachine {
         enter(Phase.ELECTING);
         Candidacy candidacy = candidate.candidacy(backoff.wasElectedInVain());
         if (appointed == Looking.NOBODY) {
-            election.start(candidacy, nowMs(), port);
+            election.start(candidacy, nowMs(), electionPort);
         } else {
             election.appoint(appointed, candidacy);
         }
@@ -168,10 +172,10 @@ final class RoleMachine {
         if (outcome instanceof ElectionOutcome.Elected elected) {
             onElected(elected);
         } else if (outcome instanceof ElectionOutcome.BeginsAnew newEnsemble) {
-            String without =
+            String missingVoters =
                     newEnsemble.unheard().isEmpty() ? "" : ", and " + newEnsemble.unheard() + " do not respond";
             history.begin(world);
-            lookAgain("starting a new ensemble: no other voter has data either" + without);
+            lookAgain("starting a new ensemble: no other voter has data either" + missingVoters);
         } else if (hasNewMembers) {
             enter(Phase.UNATTACHED);
             election.suspend();
@@ -221,7 +225,7 @@ final class RoleMachine {
 
     // The checks of every phase.
 
-    /** Returns whether the configuration has changed since the last call. */
+    /** Passes the current members to the election. Returns true if they have changed since the last call. */
     private boolean updateElectionMembers() {
         Configuration members = self.configuration();
         if (revision == members.revision()) {
@@ -241,8 +245,8 @@ final class RoleMachine {
     }
 
     /**
-     * Discards data that a recovery has replaced. A serving server first leaves its role; a later call discards the data when the disk is
-     * idle.
+     * Discards this server's data if a {@code paddock recover} on another server has replaced it. A serving server first leaves its role; a
+     * later call discards the data when the disk is idle.
      */
     void dropSupersededData() {
         String objection = self.guard().objectionToOwnData();
@@ -259,24 +263,24 @@ final class RoleMachine {
 
     // The transitions.
 
-    /** Ends a serving role, and closes its connections to other servers. */
-    void stopServing(String why) {
+    /** Leaves a serving role, and closes its connections to other servers. */
+    void stopServing(String reason) {
         if (role instanceof Leading leading) {
-            become(leading.stepDown(why, world));
+            become(leading.stepDown(reason, world));
         } else {
-            world.unlink(((InSync) role).link(), why);
-            lookAgain(why);
+            world.unlink(((InSync) role).link(), reason);
+            lookAgain(reason);
         }
     }
 
-    /** Starts over without a pause. */
-    void lookAgain(String why) {
-        become(new Looking(why, false));
+    /** Returns to the looking role, with no pause before the next election. */
+    void lookAgain(String reason) {
+        become(new Looking(reason, false));
     }
 
-    /** Starts over, and counts a failure for {@link ElectionBackoff}. */
-    private void backOff(String why) {
-        become(new Looking(why, true));
+    /** Returns to the looking role after a failure, so that {@link ElectionBackoff} delays the next election. */
+    private void backOff(String reason) {
+        become(new Looking(reason, true));
     }
 
     void become(EnsembleRole next) {
@@ -294,8 +298,8 @@ final class RoleMachine {
         if (next instanceof Looking looking) {
             election.suspend();
             if (looking.silent() != Looking.NOBODY) {
-                // The election must not wait for that server's vote.
-                election.onReachable(looking.silent(), false, nowMs(), port);
+                // This server has left an unresponsive leader. The election must not wait for that leader's vote.
+                election.onReachable(looking.silent(), false, nowMs(), electionPort);
             }
             if (!looking.failed()) {
                 masters.beginAnew();

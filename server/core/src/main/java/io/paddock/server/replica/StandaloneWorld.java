@@ -34,7 +34,7 @@ record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
 
     /** Does nothing, because there is no other replica that this tree could diverge from. */
     @Override
-    public void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs) {}
+    public void diverged(long zxid, long expectedDigest, long digest, boolean fromPaddock) {}
 
     @Override
     public void dial(long sid) {
@@ -42,22 +42,22 @@ record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
     }
 
     @Override
-    public void send(long link, QuorumPacket packet) {
+    public void send(long connectionId, QuorumPacket packet) {
         throw unsupported();
     }
 
     @Override
-    public void sendSnapshot(long link, long label) {
+    public void sendSnapshot(long connectionId, long label) {
         throw unsupported();
     }
 
     @Override
-    public void unlink(long link, String why) {
+    public void unlink(long connectionId, String reason) {
         throw unsupported();
     }
 
     @Override
-    public void catchUp(long link) {
+    public void catchUp(long connectionId) {
         throw unsupported();
     }
 
@@ -87,7 +87,7 @@ record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
     }
 
     @Override
-    public void saveSnapshot(long link, long zxid) {
+    public void saveSnapshot(long connectionId, long zxid) {
         throw unsupported();
     }
 

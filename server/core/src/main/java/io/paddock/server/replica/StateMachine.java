@@ -36,7 +36,10 @@ final class StateMachine {
     /** The time of the last transaction, if known. */
     private long lastTxnTimeMs;
 
-    /** The latest time of any known transaction. Session IDs derive from the wall clock, so this time counts even if the clock was wrong. */
+    /**
+     * The highest timestamp of any known transaction, even if it came from a wrong clock. New session IDs are derived from the wall clock,
+     * and this timestamp helps to avoid IDs that were used before.
+     */
     private long newestTimeMs;
 
     StateMachine(Tree tree, Beginning beginning, DigestCheck check, ReplicaListener listener) {

@@ -7,8 +7,9 @@ public interface TreeLock {
     void lockExclusive();
 
     /**
-     * Returns false instead of waiting. New readers are then kept out until the writer gets the lock, and the implementation
-     * causes another {@linkplain ReplicaDriver#step step} when a reader unlocks.
+     * Acquires the lock if no reader holds it, and otherwise returns false. After a failed attempt, new readers are blocked until the
+     * writer gets the lock. The implementation also triggers another {@linkplain ReplicaDriver#step step} when a reader unlocks, so that
+     * the writer can try again.
      */
     boolean tryLockExclusive();
 

@@ -15,7 +15,8 @@ import io.paddock.server.zab.history.Self;
  * older data.
  *
  * <ol>
- *   <li>It must be ahead both in the order of votes and by its last zxid, because its epoch may imply transactions that it has lost.
+ *   <li>Its vote must win the usual comparison, and it must also have a higher last zxid. A higher epoch is not enough, because the server
+ *       may have lost transactions that belong to that epoch's history.
  *   <li>It starts at once, because ZooKeeper and earlier releases wait only 200 ms for a better vote.
  *   <li>It withholds its log again as soon as another candidate is better, so it never supports another leader.
  *   <li>Its attempts are limited in time and number, because its vote keeps that quorum from electing a leader.
@@ -27,11 +28,12 @@ import io.paddock.server.zab.history.Self;
  * <ol>
  *   <li>Every voter must be looking, because an absent one may have the lost transactions.
  *   <li>The voters that can vote must not form a quorum. Waiting then gains nothing.
- *   <li>The server waits briefly, so that other voters in the same position also see condition 2 hold. All histories are then compared.
+ *   <li>The server waits briefly, so that other voters with shortened logs can also observe condition 2. All histories are then compared.
  *   <li>The server decides only after it has received a new vote from every voter, because the messages that showed condition 1 may be old.
  * </ol>
  *
- * <p>Votes may be old or second-hand, so discovery checks the winner again. See {@code Promises} for the safety argument.
+ * <p>A vote may be outdated or relayed from another server, so discovery checks the winner again. See {@code Promises} for the safety
+ * argument.
  *
  * <p>Owned by the replica thread.
  */
@@ -42,7 +44,7 @@ final class WithheldVote {
     /** The time limit of one candidacy; much longer than an election takes. Once discovery has begun, its own timeouts apply. */
     private static final long CANDIDACY_MS = 3_000;
 
-    /** More than 1, because an attempt can fail by chance, for example if a voter restarts. */
+    /** The maximum number of candidacies. More than 1, because an attempt can fail by chance, for example if a voter restarts. */
     private static final int CANDIDACIES_MAX = 3;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -109,7 +111,10 @@ final class WithheldVote {
         return nowMs >= dueMs;
     }
 
-    /** The other voters may have logged a reconfig that this server's log lacks. */
+    /**
+     * True if the other voters with data are a quorum. Proposed member lists are checked too, because those voters may have logged a
+     * reconfig that this server's log lacks.
+     */
     private boolean othersAreQuorum() {
         return self.quorums().isQuorum(this::votesWithData)
                 && logs.areQuorumOfProposals(self.configuration().current(), this::votesWithData);
@@ -119,7 +124,10 @@ final class WithheldVote {
         return voter != self.sid() && !election.hasReportedNoData(voter) && !isEmptyAndNeeded(voter);
     }
 
-    /** Such a voter may have lost its disk, and waits for all voters itself (hazard H19). */
+    /**
+     * True if the voter has an empty history and every quorum needs it. Such a voter may have lost its disk, so it is itself waiting for
+     * all other voters (hazard H19).
+     */
     private boolean isEmptyAndNeeded(long voter) {
         return logs.votesForEmpty(voter) && !self.configuration().current().decidesWithout(voter);
     }
