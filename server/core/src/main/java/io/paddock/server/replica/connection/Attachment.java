@@ -1,6 +1,14 @@
 package io.paddock.server.replica.connection;
 
-/** Binds one client connection of this server to its session. Owned by the replica thread. */
+/**
+ * Binds one client connection of this server to its session.
+ *
+ * <p>When a client reconnects, the leader commits a {@link SessionMarker}. The marker's zxid is the fencing token of the new connection,
+ * and the session's older connections can no longer write. An attachment stores this token. It also stores the last client activity that
+ * the leader has confirmed, which determines how long the session is safe from expiry.
+ *
+ * <p>Owned by the replica thread.
+ */
 public final class Attachment {
 
     private final long sessionId;
@@ -74,12 +82,18 @@ public final class Attachment {
         lease.extendTo(responseDeadlineMs());
     }
 
-    /** A client that receives its last frame at this time abandons the connection before the session can expire. */
+    /**
+     * Returns the last time at which this server may send anything on the connection. A client that receives nothing after that time
+     * disconnects before its session can expire.
+     */
     private long responseDeadlineMs() {
         return confirmedMs + timeoutMs / 3;
     }
 
-    /** Returns the time at which a held connection must be closed. The client then has a third of its timeout to reach another server. */
+    /**
+     * Returns the time at which the connection must be closed if this server has no leader or no quorum. The client then has a third of its
+     * timeout to reach another server.
+     */
     public long holdDeadlineMs() {
         return expiring ? Long.MIN_VALUE : confirmedMs + 2L * timeoutMs / 3;
     }
@@ -90,7 +104,10 @@ public final class Attachment {
         lease.freeze();
     }
 
-    /** Removes the response deadline. A client that has closed its session no longer relies on it, and should get its last responses. */
+    /**
+     * Removes the response deadline. A client that has closed its session no longer depends on the session being alive, and should get its
+     * last responses.
+     */
     public void onClosedByClient() {
         lease.extendTo(Long.MAX_VALUE);
     }
@@ -105,8 +122,8 @@ public final class Attachment {
         lease.freeze();
     }
 
-    public boolean belongsTo(ClientConnection asking) {
-        return !revoked && connection.equals(asking);
+    public boolean belongsTo(ClientConnection requester) {
+        return !revoked && connection.equals(requester);
     }
 
     public boolean isRevoked() {

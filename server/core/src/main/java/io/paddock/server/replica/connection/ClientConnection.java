@@ -1,4 +1,7 @@
 package io.paddock.server.replica.connection;
 
-/** Identifies a client's connection to this server. A session can outlive its connection, so an ID must not refer to the connection's buffers. */
+/**
+ * Identifies a client's connection to this server. A session can keep this object after the connection has closed, so an implementation
+ * must not reference the connection's buffers.
+ */
 public non-sealed interface ClientConnection extends SessionOwner {}

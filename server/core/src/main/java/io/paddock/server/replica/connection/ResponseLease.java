@@ -1,16 +1,17 @@
 package io.paddock.server.replica.connection;
 
 /**
- * Identifies a client connection, and holds the deadline for sending anything on it (G6). A client assumes that its session is alive for
- * two thirds of its timeout after each frame, and may never notice that its connection was closed. So a server that may be cut off from the
- * quorum sends nothing once a third of the timeout has passed since the client's last confirmed activity.
+ * Identifies a client connection, and holds the deadline for sending anything on it (guarantee G6). After each frame that a client
+ * receives, it assumes for two thirds of its timeout that its session is alive. It may never notice that its connection was closed. So a
+ * server that may be cut off from the quorum sends nothing once a third of the timeout has passed since the last client activity that the
+ * leader has confirmed.
  *
  * <p>The replica thread writes the deadline, and the connection's event loop reads it. The event loop compares it with its own clock, so a
  * lease also expires while the replica thread is paused. All times are on the clock of {@code StepTime.nowMs}.
  */
 public final class ResponseLease implements ClientConnection {
 
-    /** The state that is shared by all connections of one term (period of serving). */
+    /** The state that all connections of the server share. It is replaced when the server stops serving and closes all connections. */
     public static final class OfServer {
         /**
          * Until this time, the server counts as connected to a quorum and may respond on every connection. This is needed because an idle
@@ -28,7 +29,7 @@ public final class ResponseLease implements ClientConnection {
     private volatile OfServer server;
 
     public boolean allowsOutput(long nowMs) {
-        OfServer shared = server; // Read first: freeze raises the connection's limit before it clears this field.
+        OfServer shared = server; // Read this field first, because freeze() raises untilMs before it clears the field.
         return nowMs < untilMs || (shared != null && nowMs < shared.connectedUntilMs);
     }
 
@@ -44,8 +45,8 @@ public final class ResponseLease implements ClientConnection {
     }
 
     /**
-     * Stops extending the lease, because the connection is about to close. Later confirmations do not cover its session, and must not
-     * release its withheld output.
+     * Stops extending the lease, because the connection is about to close. The leader's later confirmations do not apply to this session,
+     * so they must not allow the connection to send its queued output.
      */
     void freeze() {
         if (server != null) {

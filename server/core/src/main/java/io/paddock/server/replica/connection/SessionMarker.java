@@ -16,14 +16,17 @@ import io.paddock.server.txn.TxnHeader;
 public final class SessionMarker {
 
     /**
-     * The cxid of a marker. Client libraries use only a few small negative xids. A client that sends this xid can only close its own
-     * connection.
+     * The cxid of a marker. Client libraries use only a few small negative xids. If a client sends this xid anyway, the worst result is
+     * that its own connection is closed.
      */
     public static final int CXID = TxnHeader.SESSION_MARKER_CXID;
 
     /** The token of the connection that created its session. */
     public static final long FIRST_TOKEN = 0;
-    /** The value that ZooKeeper sends as the zxid of a REQUEST. Without a token, the leader checks which server the write comes from. */
+    /**
+     * Means that a write has no token. A token travels in the zxid field of a REQUEST packet, and ZooKeeper sends this value in that field.
+     * For a write without a token, the leader checks which server the write comes from.
+     */
     public static final long NO_TOKEN = -1;
 
     private SessionMarker() {}
