@@ -7,9 +7,9 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.history.RecoveryId;
 
 /**
- * Records recoveries and restores in the tree, in the stat of {@code /zookeeper/quota}. The record is therefore written atomically with a
- * snapshot, and ZooKeeper and earlier releases preserve it. No digest covers that znode, and no client can delete it or change its czxid or
- * ctime.
+ * Records in the tree that its data comes from a {@code paddock recover} or from a restored backup. The record is stored in the stat of
+ * {@code /zookeeper/quota}, so it is written atomically with a snapshot, and ZooKeeper and earlier releases preserve it. No digest covers
+ * that znode, and no client can delete it or change its czxid or ctime.
  */
 public final class RecoveryMark {
 
@@ -28,12 +28,16 @@ public final class RecoveryMark {
         return epoch == 0 ? RecoveryId.NONE : new RecoveryId(epoch, tree.ctime(tree.find(ZNODE)));
     }
 
-    /** The tree's last zxid must be the start of the recovery's epoch. */
+    /** Records the given recovery in the tree. The tree's last zxid must be the start of the recovery's epoch. */
     public static void markRecovered(Tree tree, RecoveryId recovery) {
         tree.makeNewest(findOrAdd(tree, ZNODE), Zxid.of(recovery.epoch(), 0), recovery.stamp());
     }
 
-    /** Records that the tree replaces a history as of the tree's last zxid. {@code knownUntilMs} is the latest known time of that history. */
+    /**
+     * Records that the tree was restored at its last zxid, and replaces an earlier history.
+     *
+     * @param knownUntilMs the latest known timestamp in the replaced history
+     */
     public static void markRestored(Tree tree, long knownUntilMs) {
         int node = findOrAdd(tree, ZNODE);
         tree.setData(node, tree.data(node), tree.version(node), tree.lastZxid(), knownUntilMs);
@@ -52,7 +56,7 @@ public final class RecoveryMark {
         return node == Tree.NONE || Zxid.counter(tree.mzxid(node)) != 0 ? 0 : tree.mtime(node);
     }
 
-    /** A snapshot that another program has written may lack the system znodes. */
+    /** Returns the znode, and creates it if necessary. A snapshot that another program has written may lack the system znodes. */
     private static int findOrAdd(Tree tree, Path path) {
         if (tree.find(path) == Tree.NONE) {
             tree.create(findOrAdd(tree, path.parent()), path, new byte[0], Acl.OPEN, 0, -1, 0, 0);
