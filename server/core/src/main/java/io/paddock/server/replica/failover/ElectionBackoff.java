@@ -19,15 +19,19 @@ public final class ElectionBackoff {
     private static final long PAUSE_MS_MIN = 20;
     /** The base pause of a server that was elected but got no quorum. Longer than the other servers need to elect another leader. */
     private static final long ELECTED_PAUSE_MS_MIN = 320;
-    /** Even half of this pause outlasts the other servers' pauses, so they can elect a leader without this server. */
+    /**
+     * The longest pause of a server that was elected but got no quorum. Even half of it outlasts the other servers' pauses, so they can
+     * elect a leader without this server.
+     */
     private static final long ELECTED_PAUSE_MS_MAX = 2_000;
     /** The longest pause if no leader can be established without this server. Shorter than an election's wait for a better vote. */
     private static final long NEEDED_PAUSE_MS_MAX = 150;
     /**
-     * How long a leader that timed out without a quorum stays out of elections, in units of {@link ZabOptions#joinSilenceMs}. Longer than a
-     * voter's brief wait for this server.
+     * How long an elected server stays out of elections after it timed out waiting for a quorum, in units of
+     * {@link ZabOptions#joinSilenceMs}. It is longer than the other voters wait for this server before they leave it (see
+     * {@link FailoverPolicy}).
      */
-    private static final int UNREACHED_PAUSE_SILENCES = 4;
+    private static final int ABSTENTION_JOIN_TIMEOUTS = 4;
     /** After this many consecutive failures, the pause stops growing, and an attempt to join a leader tries only one connection. */
     private static final int FAILURES_MAX = 5;
 
@@ -37,10 +41,10 @@ public final class ElectionBackoff {
     /** The number of consecutive failures. */
     private int failures;
     /** True if this server was elected but got no quorum, at least once since it last served. */
-    private boolean electedInVain;
+    private boolean electedWithoutFollowers;
 
     private long lookingSinceMs;
-    private long lookAtMs;
+    private long pauseEndMs;
     /** Until this time, this server stays out of elections as long as the other voters can elect a leader. */
     private long abstainUntilMs;
 
@@ -50,29 +54,29 @@ public final class ElectionBackoff {
         this.election = election;
         this.random = random;
         this.lookingSinceMs = nowMs;
-        this.lookAtMs = nowMs;
+        this.pauseEndMs = nowMs;
         this.abstainUntilMs = nowMs;
     }
 
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {
         if (next instanceof Looking looking) {
             failures = looking.failed() ? Math.min(failures + 1, FAILURES_MAX) : 0;
-            electedInVain |= last instanceof Establishing;
+            electedWithoutFollowers |= last instanceof Establishing;
             long pauseMs = pauseMsAfter(last, nowMs);
             lookingSinceMs = nowMs;
-            lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
+            pauseEndMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
             abstainUntilMs = nowMs + abstentionMsAfter(last, nowMs);
         } else if (next.serves()) {
             failures = 0;
-            electedInVain = false;
+            electedWithoutFollowers = false;
         }
     }
 
     public boolean isActive(long nowMs) {
         if (isNeededToEstablish()) {
-            return nowMs < Math.min(lookAtMs, lookingSinceMs + NEEDED_PAUSE_MS_MAX);
+            return nowMs < Math.min(pauseEndMs, lookingSinceMs + NEEDED_PAUSE_MS_MAX);
         }
-        return nowMs < lookAtMs || (nowMs < abstainUntilMs && othersCanElect());
+        return nowMs < pauseEndMs || (nowMs < abstainUntilMs && othersCanElect());
     }
 
     public boolean hasFailedOften() {
@@ -80,7 +84,7 @@ public final class ElectionBackoff {
     }
 
     public boolean wasElectedInVain() {
-        return electedInVain;
+        return electedWithoutFollowers;
     }
 
     private boolean othersCanElect() {
@@ -88,8 +92,8 @@ public final class ElectionBackoff {
     }
 
     /**
-     * The other voters may be enough to elect a leader, but not to establish it (hazard H54). With long pauses, the required servers could
-     * then miss each other for minutes.
+     * True if no leader can be established without this server. After a {@code paddock recover}, a new leader may need more followers than
+     * a quorum (hazard H54). With long pauses, the required servers might not be in the same election for minutes.
      */
     private boolean isNeededToEstablish() {
         return !self.guard().mayEstablish(this::isOtherAvailableVoter)
@@ -107,7 +111,7 @@ public final class ElectionBackoff {
     private long abstentionMsAfter(EnsembleRole failed, long nowMs) {
         ZabOptions zab = self.options();
         return failed instanceof Establishing establishing && establishing.hasTimedOutWithoutQuorum(nowMs)
-                ? Math.min(zab.initLimitMs(), UNREACHED_PAUSE_SILENCES * zab.joinSilenceMs())
+                ? Math.min(zab.initLimitMs(), ABSTENTION_JOIN_TIMEOUTS * zab.joinSilenceMs())
                 : 0;
     }
 
@@ -115,7 +119,9 @@ public final class ElectionBackoff {
         if (failed instanceof Establishing) {
             return Math.min(ELECTED_PAUSE_MS_MAX, ELECTED_PAUSE_MS_MIN << failures);
         } else if (failed instanceof Discovering discovering && discovering.hasTakenLong(nowMs)) {
-            return PAUSE_MS_MIN; // The attempt itself limits the rate, and the next election may need this vote.
+            // The failed attempt took long, so it already limits the retry rate. The next election may need this
+            // server's vote.
+            return PAUSE_MS_MIN;
         }
         return PAUSE_MS_MIN << failures;
     }

@@ -15,9 +15,12 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.Set;
 
 /**
- * Decides when this server leaves an unresponsive leader before {@code syncLimit} or {@code initLimit}, and when its held clients should
- * try another server. Missing heartbeats only make the leader a suspect: the server stays connected to the leader until leaving has a
- * benefit (decision 0018).
+ * Decides when this server leaves an unresponsive leader before {@code syncLimit} or {@code initLimit} has passed. Missing heartbeats only
+ * make the server <em>suspect</em> the leader. It then probes the other voters ({@link VoterProbe}), and stays connected to the leader
+ * until leaving has a benefit (decision 0018).
+ *
+ * <p>Between two leaders, a server keeps its client connections open. This class also decides when to disconnect these <em>held</em>
+ * clients, so that they try another server.
  *
  * <p>Owned by the replica thread.
  */
@@ -26,7 +29,7 @@ public final class FailoverPolicy {
     private static final long REJOIN_MS = 3_000;
     /** Long enough to receive the votes of the other servers that reached {@code syncLimit} at the same time. */
     private static final long FIRST_VOTES_MS = 500;
-    /** An election writes three epochs one after the other, and then the first transaction. */
+    /** A leader change needs three consecutive fsyncs of epoch files, and one more for the first transaction. */
     private static final int FSYNCS_PER_ELECTION = 4;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -42,17 +45,18 @@ public final class FailoverPolicy {
     /** The deadline for the leader's response to the final probe. */
     private long failoverAtMs = NEVER;
 
-    /** How long the leader had been silent when it first responded over a new election connection. */
-    private long answeredAfterMs = NEVER;
+    /** How long the leader had sent nothing on the quorum connection when it first responded over a new election connection. */
+    private long respondedAfterMs = NEVER;
 
     private JoinAttempt attempt;
-    private boolean joinsBriefly;
+    /** True if the current attempt to join a leader uses a short timeout instead of {@code initLimit}. */
+    private boolean usesShortTimeout;
     /** The last leader that timed out while this server was joining it. Reset when this server serves. */
-    private long silentLeader = Looking.NOBODY;
+    private long timedOutLeader = Looking.NOBODY;
     /** Whether the last wait for that leader took a full {@code initLimit}. */
-    private boolean waitedInFull;
+    private boolean waitedFullInitLimit;
 
-    /** The time from which held clients are disconnected if a working server is known. */
+    /** From this time on, the held clients are disconnected if another server is known to be serving. */
     private long moveClientsAtMs;
     /** The time at which ZooKeeper would have closed the held connections, or slightly later. */
     private long holdEndsMs;
@@ -75,11 +79,11 @@ public final class FailoverPolicy {
             fsync.onIdle(nowMs);
         }
         if (role instanceof InSync learner) {
-            String why = reasonToLeave(learner, nowMs);
-            return why == null
+            String reason = reasonToLeave(learner, nowMs);
+            return reason == null
                     ? null
                     : new Looking(
-                            learner.master() + " sent nothing for " + learner.cutOffMs() + " ms" + why,
+                            learner.master() + " sent nothing for " + learner.cutOffMs() + " ms" + reason,
                             false,
                             learner.master().sid());
         }
@@ -92,34 +96,35 @@ public final class FailoverPolicy {
             return null;
         }
         long leader = learner.leaderSid();
-        boolean leaderAnswers = probe.answers(leader, nowMs);
-        if (suspicion != LeaderContact.READY_TO_LEAVE || leaderAnswers || !probe.canElect(nowMs)) {
+        boolean leaderResponds = probe.hasLeaderResponded(leader, nowMs);
+        if (suspicion != LeaderContact.READY_TO_LEAVE || leaderResponds || !probe.canElect(nowMs)) {
             failoverAtMs = NEVER;
         } else if (failoverAtMs == NEVER) {
-            failoverAtMs = nowMs + probe.askAgain(leader, nowMs);
+            failoverAtMs = nowMs + probe.probeLeaderAgain(leader, nowMs);
         }
-        boolean reachesLeader = leaderAnswers && probe.cameOverNewConnection(leader);
-        answeredAfterMs = reachesLeader ? Math.min(answeredAfterMs, learner.silentMs()) : NEVER;
+        boolean reachesLeader = leaderResponds && probe.cameOverNewConnection(leader);
+        respondedAfterMs = reachesLeader ? Math.min(respondedAfterMs, learner.silentMs()) : NEVER;
         long cutOffMs = learner.cutOffMs();
         if (cutOffMs == 0) {
             return null;
         }
         if (!options.keepConnections() || learner.leadership() == null) {
-            // Without confirmed reports, leaving is the only way to close the client connections before their sessions
-            // can expire.
+            // This leader does not confirm session activity, so connections have no individual deadlines. Leaving is
+            // then the only way to close the client connections before their sessions can expire.
             return "";
         } else if (probe.knowsLaterEpoch(learner.epoch(), nowMs)) {
             return ", and the ensemble has a later epoch";
         }
-        // TCP at most doubles its retransmission timeout, so a live connection would have recovered by now.
-        boolean isLinkDead = (cutOffMs - REJOIN_MS) / 2 >= answeredAfterMs;
-        // An observer can simply switch to another master. A follower waits, because its connection may be about to
-        // recover.
+        // The leader has been reachable over a new connection for a while. TCP at most doubles its retransmission
+        // timeout, so the old connection would have recovered by now if it were alive.
+        boolean isConnectionDead = (cutOffMs - REJOIN_MS) / 2 >= respondedAfterMs;
+        // An observer can simply switch to another observer master. A follower waits, because its connection may be
+        // about to recover.
         boolean hasWaited = !learner.master().leads() || cutOffMs >= options.silenceMs() + REJOIN_MS;
         if (hasWaited && probe.reachesWorkingVoter(nowMs)) {
             return ", and the ensemble works without this server";
-        } else if (nowMs >= failoverAtMs || (isLinkDead && suspicion == LeaderContact.READY_TO_LEAVE)) {
-            return isLinkDead ? ", but responds on a new connection" : ", and a quorum can elect another leader";
+        } else if (nowMs >= failoverAtMs || (isConnectionDead && suspicion == LeaderContact.READY_TO_LEAVE)) {
+            return isConnectionDead ? ", but responds on a new connection" : ", and a quorum can elect another leader";
         }
         return null;
     }
@@ -130,17 +135,17 @@ public final class FailoverPolicy {
             if (suspicion != null) {
                 suspicion = null;
                 failoverAtMs = NEVER;
-                probe.tellAll();
+                probe.notifyVoters();
             }
             return;
         } else if (suspicion == null) {
-            answeredAfterMs = NEVER;
+            respondedAfterMs = NEVER;
             probe.begin(nowMs - silentMs);
         }
         // A server votes only when its disk is idle.
         boolean isReady = self.voter() && self.history().atRest() && silentMs >= electionMs();
         suspicion = isReady ? LeaderContact.READY_TO_LEAVE : LeaderContact.SILENT;
-        probe.ask(nowMs);
+        probe.sendProbes(nowMs);
     }
 
     /** Returns the estimated duration of an election, assuming that all disks are as fast as this server's. */
@@ -148,7 +153,10 @@ public final class FailoverPolicy {
         return FSYNCS_PER_ELECTION * fsync.ms();
     }
 
-    /** The looking voters may need this server for a quorum, so this server must not wait for a leader that they have abandoned (hazard H17). */
+    /**
+     * Returns the next role if this server should stop joining its leader; otherwise null. This server must not wait for a leader that the
+     * looking voters have abandoned, because they may need this server for a quorum (hazard H17).
+     */
     private Looking tryLeave(Joining role, long nowMs) {
         if (role.waitingSinceMs() == Joining.NOT_WAITING
                 || !self.voter()
@@ -157,18 +165,22 @@ public final class FailoverPolicy {
         }
         long leader = role.master().leader();
         // A new leader is silent while it waits for a quorum, and while the epoch is written.
-        if (joinsBriefly && nowMs - 2 * options.joinSilenceMs() - electionMs() >= briefWaitSinceMs(role)) {
+        if (usesShortTimeout && nowMs - 2 * options.joinSilenceMs() - electionMs() >= shortTimeoutStartMs(role)) {
             String phase = role instanceof Discovering ? "discovery" : "synchronization";
             return new Looking(phase + " with " + role.master() + " timed out", true, leader);
         }
-        LookingVoters looking = attempt.duringSilence(role);
+        LookingVoters looking = attempt.votersSinceLastPacket(role);
         boolean isAbandoned = nowMs - role.waitingSinceMs() > options.joinSilenceMs()
                 && (looking.includes(leader) || looking.leaveNoQuorum(sid -> sid == self.sid()));
         return isAbandoned ? new Looking("leader " + leader + " is silent, and " + looking, true, leader) : null;
     }
 
-    /** An established leader may need a long time to read its log for this server. If that leader hangs, its followers report the problem. */
-    private long briefWaitSinceMs(Joining role) {
+    /**
+     * Returns the start of the short timeout for joining, or {@link Joining#NOT_WAITING} if that timeout does not apply. It does not apply
+     * while synchronizing with an established leader, which may need a long time to read its log. If such a leader hangs, its followers
+     * report the problem.
+     */
+    private long shortTimeoutStartMs(Joining role) {
         if (role instanceof Discovering discovering) {
             return discovering.linkedMs();
         }
@@ -176,7 +188,7 @@ public final class FailoverPolicy {
         return isNewLeader && !role.leaderMayBeSilent() ? role.waitingSinceMs() : Joining.NOT_WAITING;
     }
 
-    /** Whether a server that holds its clients, and has no leader with a quorum, should close their connections now. */
+    /** True if the held clients should be disconnected now. Called while this server has no leader with a quorum. */
     public boolean releasesClients(EnsembleRole role, long nowMs) {
         if (nowMs < moveClientsAtMs) {
             return false;
@@ -191,15 +203,15 @@ public final class FailoverPolicy {
     }
 
     /**
-     * Returns the contact that this server adds to its notifications. A leader that has just resumed from a pause does not know yet whether
-     * it has a quorum.
+     * Returns the {@link LeaderContact} that this server adds to its notifications. {@code WORKS} requires recent proof of a quorum,
+     * because a leader that has just resumed from a pause may have been replaced.
      */
     public LeaderContact contact(EnsembleRole role, long nowMs) {
         if (role instanceof Joining || role instanceof Establishing) {
             return LeaderContact.JOINING;
         }
-        boolean works = role.confirmation().beforeMs() >= nowMs - options.confirmationTimeoutMs();
-        return suspicion != null ? suspicion : works ? LeaderContact.WORKS : LeaderContact.UNKNOWN;
+        boolean isConfirmed = role.confirmation().beforeMs() >= nowMs - options.confirmationTimeoutMs();
+        return suspicion != null ? suspicion : isConfirmed ? LeaderContact.WORKS : LeaderContact.UNKNOWN;
     }
 
     public void onNotification(EnsembleRole role, long from, Notification notification, long nowMs) {
@@ -208,7 +220,7 @@ public final class FailoverPolicy {
         if (role instanceof Joining joining) {
             attempt.onNotification(joining, from, notification, election.absent(), nowMs);
         } else if (notification.contact().isSuspicion() && role.serves() && suspicion == null) {
-            probe.tell(from);
+            probe.notifyServer(from);
         }
     }
 
@@ -231,26 +243,27 @@ public final class FailoverPolicy {
             allowSecondAttempt(failed.leader(), nowMs);
         }
         if (last.serves() || next.serves()) {
-            silentLeader = Looking.NOBODY;
+            timedOutLeader = Looking.NOBODY;
         } else if (next instanceof Looking looking && looking.silent() != Looking.NOBODY) {
-            silentLeader = looking.silent();
-            waitedInFull = last instanceof Discovering discovering && discovering.hasUsedInitLimit(nowMs);
+            timedOutLeader = looking.silent();
+            waitedFullInitLimit = last instanceof Discovering discovering && discovering.hasUsedInitLimit(nowMs);
         } else if (next instanceof Discovering discovering) {
-            // This server gives up early only on the first unresponsive leader, because all disks may be equally slow.
-            // After waiting a full initLimit, it gives up early on the same leader again.
+            // The short timeout applies only to the first unresponsive leader, because all disks may be equally slow.
+            // It applies again if the same leader has already used up a full initLimit.
             long leader = discovering.leader();
-            // An appointed leader needs no votes, so a missing vote does not show that a voter is absent.
+            // A leader that was named in advance, for example by a leadership transfer, needs no votes. So a missing
+            // vote does not show that a voter is absent.
             boolean appointed = last instanceof Looking looking && looking.appointed() != Looking.NOBODY;
             Set<Long> absent = appointed ? election.unreachable() : election.absent();
-            joinsBriefly = (silentLeader == Looking.NOBODY || (leader == silentLeader && waitedInFull))
+            usesShortTimeout = (timedOutLeader == Looking.NOBODY || (leader == timedOutLeader && waitedFullInitLimit))
                     && self.quorums().isQuorum(voter -> voter != leader && !absent.contains(voter));
-            attempt = new JoinAttempt(self, leader, leader == silentLeader && !joinsBriefly, nowMs);
+            attempt = new JoinAttempt(self, leader, leader == timedOutLeader && !usesShortTimeout, nowMs);
         }
     }
 
     /**
-     * Gives the held clients more time after one failed attempt. The candidate may have changed its own vote, so the failure does not show
-     * that this server cannot reach the winner.
+     * Gives the held clients more time after this server's first failed attempt to join a new leader. The server that it tried to join may
+     * have changed its vote to another candidate. So this server may still be able to reach the real winner.
      */
     private void allowSecondAttempt(long candidate, long nowMs) {
         if (formerLeader != Looking.NOBODY && candidate != formerLeader) {
@@ -270,7 +283,7 @@ public final class FailoverPolicy {
                                 + electionMs() // A server rejoins only when its disk is idle.
                 || (ended instanceof InSync learner
                         && cutOffMs >= options.silenceMs() + REJOIN_MS
-                        && !probe.answers(learner.leaderSid(), nowMs));
+                        && !probe.hasLeaderResponded(learner.leaderSid(), nowMs));
         moveClientsAtMs = nowMs + (hasWaitedTooLong ? FIRST_VOTES_MS : REJOIN_MS);
         boolean leftEarly = cutOffMs > 0 && ended instanceof InSync;
         holdEndsMs = Math.max(moveClientsAtMs + electionMs(), leftEarly ? nowMs + syncLimitInMs : nowMs);

@@ -1,6 +1,9 @@
 package io.paddock.server.replica.failover;
 
-/** Estimates how long an fsync of this server's log takes. One slow fsync does not count, because it may be a pause. Owned by the replica thread. */
+/**
+ * Estimates how long an fsync of this server's log takes. The estimate is the shorter of the last two fsyncs, because a single slow one may
+ * be due to a process pause. Owned by the replica thread.
+ */
 final class FsyncTime {
     private long busySinceMs;
     private long lastMs;

@@ -22,7 +22,10 @@ final class JoinAttempt {
     private LookingVoters sinceLastPacket;
     private long lastPacketMs;
 
-    /** @param isLeaderSlow true if the leader has proved to be alive after an earlier timeout; otherwise a silent leader counts as absent */
+    /**
+     * @param isLeaderSlow true if the leader turned out to be alive after an earlier timeout; if false, a leader that sends nothing counts
+     *     as absent
+     */
     JoinAttempt(Self self, long leader, boolean isLeaderSlow, long nowMs) {
         this.self = self;
         this.leader = leader;
@@ -37,16 +40,16 @@ final class JoinAttempt {
         boolean followsAnother =
                 notification.state() != PeerState.LOOKING && notification.vote().leader() != leader;
         if (isEvidence && VoterProbe.wantsElection(notification) && !followsAnother) {
-            Set<Long> silent = new TreeSet<>(absent);
+            Set<Long> unresponsive = new TreeSet<>(absent);
             if (!isLeaderSlow) {
-                silent.add(leader);
+                unresponsive.add(leader);
             }
-            duringSilence(role).onLookingHeard(sid, silent, nowMs);
+            votersSinceLastPacket(role).onLookingHeard(sid, unresponsive, nowMs);
         }
     }
 
     /** Returns the voters that have kept asking for an election since the leader's last packet. */
-    LookingVoters duringSilence(Joining role) {
+    LookingVoters votersSinceLastPacket(Joining role) {
         if (role.waitingSinceMs() != lastPacketMs) {
             lastPacketMs = role.waitingSinceMs();
             sinceLastPacket = new LookingVoters(self.quorums(), lastPacketMs);

@@ -10,16 +10,16 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * Asks the voters whether they have contact with the leader, and stores each voter's last message. The probe is this server's ordinary
- * report of its leader, with a {@link LeaderContact} added. It is not a vote, so ZooKeeper and earlier releases ignore it.
+ * Asks the voters whether they have contact with the leader, and stores each voter's last message. The probe is the ordinary notification
+ * that names this server's leader, with a {@link LeaderContact} added. It is not a vote, so ZooKeeper and earlier releases ignore it.
  *
- * <p>It also opens new election connections. An old connection may work while no new one does, and an election needs new ones. After an outage, an
- * old connection is the last to recover, because TCP backs off.
+ * <p>It also opens new election connections. An old connection may work while no new one does, and an election needs new connections. After
+ * an outage, an old connection is the last to recover, because TCP backs off.
  *
  * <p>Owned by the replica thread.
  */
 public final class VoterProbe {
-    /** A looking voter repeats its vote at least once a second. */
+    /** The minimum time for which a message remains valid. A looking voter repeats its vote at least once a second. */
     private static final long VALID_MS_MIN = 1_500;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -33,7 +33,7 @@ public final class VoterProbe {
     }
 
     /** @param connectedMs when the connection that delivered the message was opened */
-    private record Message(Notification said, long heardMs, long connectedMs) {}
+    private record Message(Notification notification, long receivedMs, long connectedMs) {}
 
     private final Self self;
     private final FastElection election;
@@ -43,7 +43,7 @@ public final class VoterProbe {
     /** Only messages and connections from this time on count. */
     private long sinceMs = NEVER;
 
-    private long nextQuestionMs;
+    private long nextProbeMs;
     private long reconnectedMs;
     /** The time of the first reconnect attempt. A new connection may come from any attempt since then. */
     private long firstReconnectMs = NEVER;
@@ -58,31 +58,33 @@ public final class VoterProbe {
         connectedMs.put(sid, nowMs);
     }
 
-    void onNotification(long from, Notification said, long nowMs) {
+    void onNotification(long from, Notification notification, long nowMs) {
         if (self.quorums().isVoter(from)) {
             long openedMs = connectedMs.getOrDefault(from, Long.MIN_VALUE);
             Message last = messages.get(from);
             // A new connection starts by repeating the last message, even if that is a vote from a finished election.
-            boolean isReplay =
-                    last != null && last.connectedMs() != openedMs && votes(said) && said.equals(last.said());
-            messages.put(from, new Message(said, isReplay ? last.heardMs() : nowMs, openedMs));
+            boolean isReplay = last != null
+                    && last.connectedMs() != openedMs
+                    && isVote(notification)
+                    && notification.equals(last.notification());
+            messages.put(from, new Message(notification, isReplay ? last.receivedMs() : nowMs, openedMs));
         }
     }
 
     /** Starts a new probe, which ignores the messages from before {@code fromMs}. */
     void begin(long fromMs) {
         sinceMs = fromMs;
-        nextQuestionMs = Long.MIN_VALUE;
+        nextProbeMs = Long.MIN_VALUE;
         reconnectedMs = fromMs - self.options().silenceMs();
         firstReconnectMs = NEVER;
     }
 
     /** Repeats the probe and the connection attempts when they are due. */
-    void ask(long nowMs) {
+    void sendProbes(long nowMs) {
         long silenceMs = self.options().silenceMs();
-        if (nowMs >= nextQuestionMs) {
-            nextQuestionMs = nowMs + Math.min(silenceMs, VALID_MS_MIN) / 4;
-            tellAll();
+        if (nowMs >= nextProbeMs) {
+            nextProbeMs = nowMs + Math.min(silenceMs, VALID_MS_MIN) / 4;
+            notifyVoters();
         }
         // Hundreds of observers must not all connect while the voters elect a leader.
         boolean connects = self.voter()
@@ -99,11 +101,11 @@ public final class VoterProbe {
         }
     }
 
-    void tellAll() {
-        self.quorums().voters().stream().filter(voter -> voter != self.sid()).forEach(this::tell);
+    void notifyVoters() {
+        self.quorums().voters().stream().filter(voter -> voter != self.sid()).forEach(this::notifyServer);
     }
 
-    void tell(long sid) {
+    void notifyServer(long sid) {
         port.send(sid, election.report());
     }
 
@@ -111,9 +113,9 @@ public final class VoterProbe {
      * Probes the leader over one more new connection. Returns the time to allow for the response, which is longer if the other voters were
      * slow.
      */
-    long askAgain(long leader, long nowMs) {
+    long probeLeaderAgain(long leader, long nowMs) {
         port.reconnect(leader);
-        tell(leader);
+        notifyServer(leader);
         long silenceMs = self.options().silenceMs();
         return Math.max(silenceMs / 4, Math.min(silenceMs, nowMs - firstReconnectMs));
     }
@@ -122,56 +124,66 @@ public final class VoterProbe {
      * True if the server has recently reported that it leads. The kernel still accepts connections for a paused process, so only a message
      * counts.
      */
-    boolean answers(long leader, long nowMs) {
-        return said(leader, nowMs, said -> said.state() == PeerState.LEADING);
+    boolean hasLeaderResponded(long leader, long nowMs) {
+        return hasRecentMessage(leader, nowMs, notification -> notification.state() == PeerState.LEADING);
     }
 
     boolean knowsLaterEpoch(long epoch, long nowMs) {
-        return anyVoter(voter -> said(
+        return anyVoter(voter -> hasRecentMessage(
                 voter,
                 nowMs,
-                said -> said.state() != PeerState.LOOKING && said.vote().peerEpoch() > epoch));
+                notification -> notification.state() != PeerState.LOOKING
+                        && notification.vote().peerEpoch() > epoch));
     }
 
     /** True if a voter has reported over a new connection that the ensemble works. */
     boolean reachesWorkingVoter(long nowMs) {
-        return anyVoter(voter -> said(voter, nowMs, VoterProbe::works) && cameOverNewConnection(voter));
+        return anyVoter(
+                voter -> hasRecentMessage(voter, nowMs, VoterProbe::reportsWorking) && cameOverNewConnection(voter));
     }
 
-    /** True if any voter's last message reported that the ensemble works. A server that is joining a leader gets no further messages. */
+    /**
+     * True if any voter's last message reported that the ensemble works. The message may be old, because a server that is joining a leader
+     * gets no further messages.
+     */
     boolean knowsWorkingVoter() {
-        return messages.values().stream().anyMatch(message -> message.heardMs() >= sinceMs && works(message.said()));
+        return messages.values().stream()
+                .anyMatch(message -> message.receivedMs() >= sinceMs && reportsWorking(message.notification()));
     }
 
     /** True if this server reaches, over new connections, a quorum of voters that are looking or are ready to leave the leader. */
     boolean canElect(long nowMs) {
-        LongPredicate takesPart = voter ->
-                voter == self.sid() || (said(voter, nowMs, VoterProbe::wantsElection) && cameOverNewConnection(voter));
+        LongPredicate takesPart = voter -> voter == self.sid()
+                || (hasRecentMessage(voter, nowMs, VoterProbe::wantsElection) && cameOverNewConnection(voter));
         return self.oracle()
-                .deciders(self.quorums(), voter -> said(voter, nowMs, said -> true))
+                .deciders(self.quorums(), voter -> hasRecentMessage(voter, nowMs, notification -> true))
                 .isQuorum(takesPart);
     }
 
-    /** Voters send an observer their votes only on request, so an observer may see only the part of an election that follows the vote. */
+    /**
+     * True if a quorum is voting, or is joining the winner. Joining counts too, because voters send their votes to an observer only on
+     * request, so an observer may miss the voting.
+     */
     boolean isQuorumElecting(long nowMs) {
-        return self.quorums().isQuorum(voter -> voter == self.sid() || said(voter, nowMs, VoterProbe::elects));
+        return self.quorums()
+                .isQuorum(voter -> voter == self.sid() || hasRecentMessage(voter, nowMs, VoterProbe::isElecting));
     }
 
     /** Whether the sender has data, and is looking or would leave its leader together with a quorum. */
-    static boolean wantsElection(Notification said) {
-        return votes(said) || said.contact() == LeaderContact.READY_TO_LEAVE;
+    static boolean wantsElection(Notification notification) {
+        return isVote(notification) || notification.contact() == LeaderContact.READY_TO_LEAVE;
     }
 
-    private static boolean elects(Notification said) {
-        return said.contact() == LeaderContact.JOINING || votes(said);
+    private static boolean isElecting(Notification notification) {
+        return notification.contact() == LeaderContact.JOINING || isVote(notification);
     }
 
-    private static boolean works(Notification said) {
-        return said.contact() == LeaderContact.WORKS;
+    private static boolean reportsWorking(Notification notification) {
+        return notification.contact() == LeaderContact.WORKS;
     }
 
-    private static boolean votes(Notification said) {
-        return said.state() == PeerState.LOOKING && said.vote().zxid() != -1;
+    private static boolean isVote(Notification notification) {
+        return notification.state() == PeerState.LOOKING && notification.vote().zxid() != -1;
     }
 
     private boolean anyVoter(LongPredicate condition) {
@@ -182,9 +194,11 @@ public final class VoterProbe {
         return messages.get(voter).connectedMs() >= sinceMs;
     }
 
-    private boolean said(long voter, long nowMs, Predicate<Notification> condition) {
+    private boolean hasRecentMessage(long voter, long nowMs, Predicate<Notification> condition) {
         Message last = messages.get(voter);
         long validMs = Math.max(VALID_MS_MIN, self.options().silenceMs());
-        return last != null && last.heardMs() >= Math.max(sinceMs, nowMs - validMs) && condition.test(last.said());
+        return last != null
+                && last.receivedMs() >= Math.max(sinceMs, nowMs - validMs)
+                && condition.test(last.notification());
     }
 }
