@@ -18,7 +18,10 @@ record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOption
         return sessions.isOpen(id) || (!sessions.contains(id) && isLocal(id));
     }
 
-    /** This server can check only its own local sessions. It trusts the other servers to check theirs. */
+    /**
+     * True if the ID may belong to a local session. This server can check only its own local sessions, and trusts the other servers to
+     * check their local sessions.
+     */
     private boolean isLocal(long id) {
         boolean localSessionsEnabled = options.newSessions() != SessionScope.GLOBAL;
         return localSessionsEnabled

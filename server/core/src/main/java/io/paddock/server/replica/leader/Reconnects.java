@@ -9,48 +9,56 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * The client reconnects that are waiting for their fencing tokens (G5).
+ * The leader's queue of client reconnects that are waiting for a response (guarantee G5). For a reconnect, the leader proposes a
+ * {@link io.paddock.server.replica.connection.SessionMarker}, which stops the session's older connections from writing. The response
+ * carries the marker's zxid as the new connection's fencing token.
  *
- * <p>The leader responds to a reconnect when the session marker is committed. On a slow disk, the client would time out before that. So a
- * server that waits for the marker itself gets an <em>early</em> response, as soon as a quorum has confirmed this leader.
+ * <p>Normally the leader responds when the marker is committed. On a slow disk, the client would time out before that. So if the client's
+ * server can wait for the marker itself, the leader sends an <em>early</em> response, as soon as a quorum has confirmed this leader.
  *
  * <p>A client can still time out and try another server. A new marker for each attempt would take just as long. So further attempts get no
- * early response, and share a marker: the newer connection takes the marker over, and the older connection gets a token that this marker
- * fences. Sharing is safe only while no connection has received that marker as its token.
+ * early response, and share one marker. The newer connection takes over the marker, and the older connection gets a lower token, so that
+ * the marker fences it. Sharing is safe only while no connection has received that marker as its token.
  *
- * <p>If a marker takes longer than the client's read timeout, the client disconnects before the commit. Another early response would end in
- * the same way, so the session's next attempt gets none. The same applies after a write was queued after the marker, because that write can
- * take two fsyncs.
+ * <p>If a marker takes longer than the client's read timeout, the client disconnects before the commit. The same would happen after another
+ * early response, so the session's next attempt gets no early response. This rule also applies if a write was queued after the marker,
+ * because that write can take two fsyncs.
  *
  * <p>Owned by the replica thread.
  */
 final class Reconnects {
     private static final class Reconnect {
         private final long markerZxid;
-        private final long askedMs;
-        private final LongConsumer answer;
+        private final long requestedMs;
+        private final LongConsumer callback;
         private long token;
         private long proposedMs;
         private int timeoutMs;
         private boolean early;
         private boolean tookOver;
-        private boolean answered;
+        private boolean responded;
 
-        Reconnect(long markerZxid, long askedMs, LongConsumer answer) {
+        Reconnect(long markerZxid, long requestedMs, LongConsumer callback) {
             this.markerZxid = markerZxid;
-            this.askedMs = askedMs;
-            this.answer = answer;
+            this.requestedMs = requestedMs;
+            this.callback = callback;
             this.token = markerZxid;
-            this.proposedMs = askedMs;
+            this.proposedMs = requestedMs;
         }
     }
 
     private final Leading leading;
     private final Sequencer sequencer;
     private final StepTime time;
-    /** The waiting reconnects of each link, oldest first, because a learner matches the responses to its requests by their order. */
+    /**
+     * The waiting reconnects by the ID of the learner's connection. They are kept in order, because a learner matches responses to its
+     * requests by their order.
+     */
     private final Map<Long, ArrayDeque<Reconnect>> waiting = new LinkedHashMap<>();
-    /** Each session's newest reconnect, as long as its marker is uncommitted and is the session's last proposal. In marker order. */
+    /**
+     * The newest reconnect of each session, ordered by the zxid of its marker. An entry is removed when the marker is committed, or when a
+     * write of the session is proposed.
+     */
     private final Map<Long, Reconnect> uncommitted = new LinkedHashMap<>();
     /**
      * For each session with a slow marker, the time until which it gets no early response; oldest first. Entries can expire, because a
@@ -64,27 +72,27 @@ final class Reconnects {
         this.time = time;
     }
 
-    /** Fences the older connections of an open session. The callback {@code answer} receives the new connection's token. */
-    void fence(long link, long sessionId, int timeoutMs, boolean mayAnswerEarly, LongConsumer answer) {
+    /** Fences the older connections of an open session. {@code callback} receives the new connection's token. */
+    void fence(long connectionId, long sessionId, int timeoutMs, boolean mayRespondEarly, LongConsumer callback) {
         long nowMs = time.memberMs();
         forgetCommitted();
         boolean wasSlow = takeSlowMarker(sessionId, nowMs);
         Reconnect older = uncommitted.get(sessionId);
         Reconnect newer;
-        if (older == null || older.answered) {
+        if (older == null || older.responded) {
             uncommitted.remove(sessionId);
-            newer = new Reconnect(sequencer.mark(sessionId), nowMs, answer);
-            newer.early = mayAnswerEarly && older == null && !wasSlow;
+            newer = new Reconnect(sequencer.mark(sessionId), nowMs, callback);
+            newer.early = mayRespondEarly && older == null && !wasSlow;
         } else {
             older.token = older.markerZxid - 1;
             older.early = false;
-            newer = new Reconnect(older.markerZxid, nowMs, answer);
+            newer = new Reconnect(older.markerZxid, nowMs, callback);
             newer.tookOver = true;
             newer.proposedMs = older.proposedMs;
         }
         newer.timeoutMs = timeoutMs;
         uncommitted.put(sessionId, newer);
-        enqueue(link, newer);
+        enqueue(connectionId, newer);
     }
 
     /** Returns true if the session has recently had a slow marker. Removes that entry, and the expired entries of other sessions. */
@@ -97,14 +105,14 @@ final class Reconnects {
         return untilMs != null && nowMs < untilMs;
     }
 
-    /** Sends a response that needs no marker, after the earlier responses on the same link. */
-    void answerInOrder(long link, Runnable answer) {
-        enqueue(link, new Reconnect(0, 0, token -> answer.run()));
+    /** Sends a response that needs no marker, after the earlier responses on the same connection. */
+    void answerInOrder(long connectionId, Runnable callback) {
+        enqueue(connectionId, new Reconnect(0, 0, token -> callback.run()));
         answerDue();
     }
 
-    private void enqueue(long link, Reconnect reconnect) {
-        waiting.computeIfAbsent(link, key -> new ArrayDeque<>()).add(reconnect);
+    private void enqueue(long connectionId, Reconnect reconnect) {
+        waiting.computeIfAbsent(connectionId, key -> new ArrayDeque<>()).add(reconnect);
     }
 
     /** Called before a write of the session is proposed. A later connection must wait for that write's commit, so it needs its own marker. */
@@ -120,17 +128,20 @@ final class Reconnects {
             return;
         }
         forgetCommitted();
-        for (ArrayDeque<Reconnect> ofLink : waiting.values()) {
-            while (!ofLink.isEmpty() && isDue(ofLink.peek())) {
-                Reconnect due = ofLink.remove();
-                due.answered = true;
-                due.answer.accept(due.token);
+        for (ArrayDeque<Reconnect> queue : waiting.values()) {
+            while (!queue.isEmpty() && isDue(queue.peek())) {
+                Reconnect due = queue.remove();
+                due.responded = true;
+                due.callback.accept(due.token);
             }
         }
         waiting.values().removeIf(ArrayDeque::isEmpty);
     }
 
-    /** A server notices only the markers that it applies after the client's reconnect request. So a committed marker cannot be taken over. */
+    /**
+     * Removes the reconnects whose markers are committed. A newer connection cannot take over a committed marker, because a server notices
+     * only the markers that it applies after the client's reconnect request.
+     */
     private void forgetCommitted() {
         Iterator<Map.Entry<Long, Reconnect>> oldest = uncommitted.entrySet().iterator();
         while (oldest.hasNext()) {
@@ -146,9 +157,12 @@ final class Reconnects {
         }
     }
 
-    /** A quorum must have followed this leader after the client's request (G4). The commit of the connection's own marker also proves that. */
+    /**
+     * True if the response can be sent now. A quorum must have followed this leader after the client's request (guarantee G4). The commit
+     * of a marker that was proposed for this request also proves that.
+     */
     private boolean isDue(Reconnect reconnect) {
-        boolean confirmed = leading.confirmation().beforeMs() > reconnect.askedMs;
+        boolean confirmed = leading.confirmation().beforeMs() > reconnect.requestedMs;
         return reconnect.markerZxid <= leading.committed()
                 ? confirmed || !reconnect.tookOver
                 : confirmed && reconnect.early;
