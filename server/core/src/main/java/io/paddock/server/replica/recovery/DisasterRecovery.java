@@ -34,9 +34,12 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Applies the rules of this package to one server. It is the server's {@link HistoryGuard}, and it also inspects each new tree,
- * notification and inbound connection before the role does. Every server has an instance, because a server that was never recovered may
- * learn of a recovery at any time.
+ * Applies the rules that a server must follow after {@code paddock recover}. That command starts a new history, called a <em>recovery</em>,
+ * from the data of one server, the <em>survivor</em>. The survivor offers its snapshot to the other voters. {@link RecoveryFence} separates
+ * the new history from the old one, and {@link VoterGuard} makes changes of the member list safe until the recovery ends.
+ *
+ * <p>This class is the server's {@link HistoryGuard}, and it also inspects each new tree, notification and inbound connection before the
+ * role does. Every server has an instance, because a server that was never recovered may learn of a recovery at any time.
  *
  * <p>Owned by the replica thread.
  */
@@ -45,7 +48,7 @@ public final class DisasterRecovery implements HistoryGuard {
     private static final String REFUSED = "another server has served since paddock recover ran";
 
     /**
-     * A notification that has passed the fence.
+     * A notification that {@link RecoveryFence} has filtered.
      *
      * @param notification the notification to pass to the election
      * @param origin the recovery that the sender's data descends from
@@ -63,8 +66,11 @@ public final class DisasterRecovery implements HistoryGuard {
     private final GuardReports guards = new GuardReports();
     private long nextNotificationMs = Long.MIN_VALUE;
 
-    /** Connections whose first packet will show whether they are for the role or fetch the recovered snapshot. */
-    private final Set<Long> heldLinks = new TreeSet<>();
+    /**
+     * Inbound connections that the role has not seen yet. The first packet of each shows whether it is meant for the role, or requests the
+     * recovered snapshot.
+     */
+    private final Set<Long> pendingConnections = new TreeSet<>();
 
     public DisasterRecovery(Self unguarded, FastElection election, LongSupplier newestAppliedMs) {
         this.self = unguarded.with(this);
@@ -90,19 +96,19 @@ public final class DisasterRecovery implements HistoryGuard {
     }
 
     /**
-     * Called with an operator's snapshot, before it is written. The snapshot's mark may name another recovery, which must neither end nor
-     * reactivate the {@link VoterGuard}.
+     * Called with a snapshot that an operator restores, before it is written. The snapshot's {@link RecoveryMark} may name another
+     * recovery. That must neither end nor reactivate the {@link VoterGuard}.
      */
-    public void onRestoredTree(Tree given, EnsembleEffects effects) {
+    public void onRestoredTree(Tree snapshot, EnsembleEffects effects) {
         RecordedVoters before = voters.recorded();
-        onNewTree(given);
+        onNewTree(snapshot);
         voters.carryOver(before, effects);
     }
 
-    /** If an operator's snapshot predates the last recovery, marks the snapshot as that recovery's successor. */
-    public void prepareRestore(Tree given, long epoch, long wallMs) {
-        if (RecoveryMark.recoveredEpoch(given) < state.recoveredEpoch()) {
-            RecoveryMark.markRecovered(given, state.id().next(history.currentEpoch(), epoch, wallMs));
+    /** If a restored snapshot is older than the last recovery, marks the snapshot as a new recovery that replaces the last one. */
+    public void prepareRestore(Tree snapshot, long epoch, long wallMs) {
+        if (RecoveryMark.recoveredEpoch(snapshot) < state.recoveredEpoch()) {
+            RecoveryMark.markRecovered(snapshot, state.id().next(history.currentEpoch(), epoch, wallMs));
         }
     }
 
@@ -128,12 +134,12 @@ public final class DisasterRecovery implements HistoryGuard {
         return voters.report() == GuardReports.State.ENDED;
     }
 
-    /** Returns the members that have recently reported a history that a recovery has separated from this server's. */
+    /** Returns the members whose history differs from this server's history because of a recovery. See {@link OtherHistories}. */
     public List<OtherHistories.Server> otherHistories(long nowMs) {
         return otherHistories.servers(nowMs);
     }
 
-    /** Returns a recorded list whose other voters this server needs in order to lead, or null. */
+    /** Returns an earlier member list that keeps this server from leading alone, or null. This server needs followers from that list. */
     public Ensemble awaitedVoters() {
         return voters.listThatDecidesWithout(sid -> sid == self.sid());
     }
@@ -153,12 +159,12 @@ public final class DisasterRecovery implements HistoryGuard {
             }
         }
         if (role.serves() && nowMs >= nextNotificationMs) {
-            nextNotificationMs = nowMs + OtherHistories.CALL_INTERVAL_MS;
+            nextNotificationMs = nowMs + OtherHistories.NOTIFY_INTERVAL_MS;
             if (!(role instanceof InSync learner)) {
                 notifyAbsentMembers(role, port);
             } else if (voters.report() == GuardReports.State.ACTIVE) {
-                // Notifications can be lost. The leader needs this server's list, and responds if the recovery has
-                // ended.
+                // Notifications can be lost. The leader needs this server's member list, and responds if the recovery
+                // has ended.
                 port.notify(learner.leaderSid(), election.report());
             }
         }
@@ -188,9 +194,9 @@ public final class DisasterRecovery implements HistoryGuard {
     public Screened screen(long from, Notification sent, EnsembleRole role, long nowMs, ElectionEffects port) {
         RecoveryFence.Received received = fence.receive(from, sent, role, nowMs);
         if (self.configuration().current().peer(from) != null) {
-            otherHistories.onHeard(from, received.other(), nowMs);
+            otherHistories.onNotification(from, received.other(), nowMs);
             if (state.recoveredEpoch() > 0 || received.recovery().exists()) {
-                guards.onHeard(from, received.recovery(), sent.configuration());
+                guards.onNotification(from, received.recovery(), sent.configuration());
             }
         }
         boolean hasMissedTheEnd = role instanceof Leading
@@ -215,16 +221,17 @@ public final class DisasterRecovery implements HistoryGuard {
                 : role;
     }
 
-    public boolean acceptsOffer(Screened heard) {
-        return heard.isOffer() && history.blank() && fence.isVoterOfSameList(heard.notification());
+    public boolean acceptsOffer(Screened screened) {
+        return screened.isOffer() && history.blank() && fence.isVoterOfSameList(screened.notification());
     }
 
     /**
-     * Returns true if this server may adopt the sender's member list now. A recovery's list survives a restart, so this server must first
-     * persist that it has given up its vote. The sender repeats its notification later.
+     * Returns true if this server may adopt the sender's member list now. The adopted list of a recovery survives a restart. So this server
+     * must first record on disk that it no longer votes with its old data. Until then the method returns false, and the sender repeats its
+     * notification later.
      */
-    public boolean prepareForList(Screened heard, Consumer<String> lookAgain, EnsembleEffects effects) {
-        RecoveryId recovery = heard.origin();
+    public boolean prepareForList(Screened screened, Consumer<String> lookAgain, EnsembleEffects effects) {
+        RecoveryId recovery = screened.origin();
         boolean isNewServer = history.acceptedEpoch() == 0 && !state.isSuperseded();
         if (recovery.epoch() <= history.acceptedEpoch() || isNewServer) {
             return true;
@@ -245,24 +252,26 @@ public final class DisasterRecovery implements HistoryGuard {
     }
 
     /** Returns true if the role must not see this inbound connection before its first packet. */
-    public boolean tryHold(long link) {
+    public boolean tryHold(long connectionId) {
         if (!fence.offersSnapshot()) {
             return false;
         }
-        heldLinks.add(link);
+        pendingConnections.add(connectionId);
         return true;
     }
 
     /**
-     * Returns true if the connection was held and must now be passed to the role. If a held connection requests the recovered snapshot,
-     * sends the snapshot and returns false.
+     * Returns true if {@link #tryHold} has kept this connection from the role, and the role must now get it. If the connection requests the
+     * recovered snapshot instead, sends the snapshot and returns false.
      */
-    public boolean tryRelease(long link, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
-        return !heldLinks.isEmpty() && heldLinks.remove(link) && !fence.trySendSnapshot(link, packet, nowMs, effects);
+    public boolean tryRelease(long connectionId, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
+        return !pendingConnections.isEmpty()
+                && pendingConnections.remove(connectionId)
+                && !fence.trySendSnapshot(connectionId, packet, nowMs, effects);
     }
 
-    public void onUnlinked(long link) {
-        heldLinks.remove(link);
+    public void onUnlinked(long connectionId) {
+        pendingConnections.remove(connectionId);
     }
 
     // Which history continues.
@@ -286,7 +295,10 @@ public final class DisasterRecovery implements HistoryGuard {
                 + ", so this server needs its data. If the member lists differ, run paddock recover --join here";
     }
 
-    /** An observer accepts any winner. Its first packet would then pass the recovered epoch to a leader with the old history (hazard H52). */
+    /**
+     * Rejects a leader with the old history. An observer would otherwise accept any winner, and its first packet would pass the recovered
+     * epoch to that leader (hazard H52).
+     */
     @Override
     public String objectionToWinner(long epoch) {
         return !isSuperseded() && fence.isOld(epoch)
@@ -307,14 +319,17 @@ public final class DisasterRecovery implements HistoryGuard {
         return isSuperseded() && !history.blank() ? "the ensemble was recovered without this server" : null;
     }
 
-    /** The election hides the servers of another recovery, but an observer connects to an observer master without an election. */
+    /**
+     * Rejects a master with another history. The election already ignores such servers, but an observer connects to an observer master
+     * without an election.
+     */
     @Override
     public String objectionToMaster(String master, QuorumPacket leaderInfo) {
         if (Zxid.epoch(leaderInfo.zxid()) < state.recoveredEpoch()) {
             return master + " has a history from before the recovery";
         }
-        int theirs = LeaderInfo.read(leaderInfo.data()).recovery();
-        if (state.id().exists() && theirs != 0 && theirs != fingerprint() && !isSuperseded()) {
+        int masterFingerprint = LeaderInfo.read(leaderInfo.data()).recovery();
+        if (state.id().exists() && masterFingerprint != 0 && masterFingerprint != fingerprint() && !isSuperseded()) {
             return master
                     + " has the data of another recovery. To take that data, stop this server and run paddock recover --join";
         }

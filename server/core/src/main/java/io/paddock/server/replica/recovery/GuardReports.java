@@ -14,9 +14,11 @@ import java.util.TreeMap;
  */
 final class GuardReports {
 
-    /** The state of a server's guard. */
+    /**
+     * The state of a server's {@link VoterGuard}, which is active from a {@code paddock recover} until the original voters have rejoined.
+     */
     enum State {
-        /** The server has no record, or runs ZooKeeper or an earlier release. */
+        /** The server has no guard record on disk, or runs ZooKeeper or an earlier release. */
         UNKNOWN(""),
         ACTIVE("#guard active\n"),
         ENDED("#guard ended\n");
@@ -38,15 +40,15 @@ final class GuardReports {
 
     private record Report(RecoveryId recovery, State state, Ensemble list) {
 
-        boolean says(State wanted, RecoveryId about) {
-            return state == wanted && recovery.isSame(about);
+        boolean matches(State expectedState, RecoveryId expectedRecovery) {
+            return state == expectedState && recovery.isSame(expectedRecovery);
         }
     }
 
     private final TreeMap<Long, Report> bySid = new TreeMap<>();
 
-    /** Records the member list of a notification, including its comments. {@code members} may be null. */
-    void onHeard(long from, RecoveryId recovery, String members) {
+    /** Records the member list of a notification. The sender's guard state is a comment in that text. {@code members} may be null. */
+    void onNotification(long from, RecoveryId recovery, String members) {
         bySid.remove(from);
         try {
             if (members != null) {
@@ -57,18 +59,18 @@ final class GuardReports {
         }
     }
 
-    boolean isActiveAnywhere(RecoveryId recovery) {
+    boolean isActiveOnAnyMember(RecoveryId recovery) {
         return bySid.keySet().stream().anyMatch(sid -> isActiveOn(sid, recovery));
     }
 
     boolean isActiveOn(long sid, RecoveryId recovery) {
-        return bySid.containsKey(sid) && bySid.get(sid).says(State.ACTIVE, recovery);
+        return bySid.containsKey(sid) && bySid.get(sid).matches(State.ACTIVE, recovery);
     }
 
-    /** True if a member that has the same voters as the given list has ended the recovery. */
+    /** True if some member has reported the end of the recovery, and that member uses the same voters as the given list. */
     boolean hasEndedUnder(RecoveryId recovery, Ensemble list) {
         return bySid.values().stream()
-                .filter(report -> report.says(State.ENDED, recovery))
+                .filter(report -> report.matches(State.ENDED, recovery))
                 .anyMatch(report -> report.list().sameVoters(list));
     }
 

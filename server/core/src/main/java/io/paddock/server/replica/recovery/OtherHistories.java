@@ -4,24 +4,25 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The members that have recently reported a history that a recovery has separated from this server's. Used only for logging and for an
- * alert; no decision depends on it.
+ * Tracks the members whose history differs from this server's history. That happens if {@code paddock recover} has started a new history,
+ * and only some of the servers have it. An entry comes from an election notification, and expires after {@link #VALID_MS}. The entries are
+ * used only for logging and for an alert; no decision depends on them.
  *
  * <p>Owned by the replica thread.
  */
 public final class OtherHistories {
 
     /** How often a recovered leader notifies the members that do not follow it. A second ensemble would otherwise go unnoticed. */
-    static final long CALL_INTERVAL_MS = 5_000;
+    static final long NOTIFY_INTERVAL_MS = 5_000;
 
-    static final long VALID_MS = 4 * CALL_INTERVAL_MS;
+    static final long VALID_MS = 4 * NOTIFY_INTERVAL_MS;
 
     /**
      * A member with another history.
      *
      * @param recoveredEpoch the recovery epoch of the member's data or member list; 0 for data that was never recovered
      * @param serves whether the member has a quorum
-     * @param hasLaterWrites whether the older of the two histories has served since the recovery of the newer history
+     * @param hasLaterWrites true if the older history has continued to serve clients after the recovery created the newer history
      */
     public record Server(long sid, long recoveredEpoch, boolean serves, boolean hasLaterWrites) {
 
@@ -30,16 +31,16 @@ public final class OtherHistories {
         }
     }
 
-    private record Heard(Server server, long atMs) {}
+    private record Report(Server server, long atMs) {}
 
-    private final TreeMap<Long, Heard> bySid = new TreeMap<>();
+    private final TreeMap<Long, Report> bySid = new TreeMap<>();
 
     /** Records a notification. {@code server} is null if the sender has the same history as this server. */
-    void onHeard(long from, Server server, long nowMs) {
+    void onNotification(long from, Server server, long nowMs) {
         if (server == null) {
             bySid.remove(from);
         } else {
-            bySid.put(from, new Heard(server, nowMs));
+            bySid.put(from, new Report(server, nowMs));
         }
     }
 
@@ -47,7 +48,7 @@ public final class OtherHistories {
         if (bySid.isEmpty()) {
             return List.of();
         }
-        bySid.values().removeIf(heard -> nowMs - heard.atMs() > VALID_MS);
-        return bySid.values().stream().map(Heard::server).toList();
+        bySid.values().removeIf(report -> nowMs - report.atMs() > VALID_MS);
+        return bySid.values().stream().map(Report::server).toList();
     }
 }

@@ -34,32 +34,40 @@ import java.util.regex.Pattern;
  * <em>survivor</em> is the server on which that command ran. This class does nothing in an ensemble that was never recovered.
  *
  * <ol>
- *   <li>No server has the recovery's epoch, or a later one, without the recovered history. So the usual order of epochs protects that history.
- *   <li>A recovered server names the epoch in its notifications. It connects to no older leader, and accepts no learner that claims older data.
- *   <li>A server with older data that learns of the epoch continues as a server without data. It writes no epoch until it has a snapshot.
+ *   <li>Only servers with the recovered history have the recovery's epoch or a later epoch. So the usual order of epochs protects that
+ *       history.
+ *   <li>A recovered server names the epoch in its notifications. It connects to no older leader, and accepts no learner that claims older
+ *       data.
+ *   <li>When a server with older data learns of the epoch, it continues as a server without data. It writes no epoch until it has a
+ *       snapshot.
  *   <li>Such servers cannot elect a leader. So the survivor offers its snapshot, in any role, until it accepts another epoch.
- *   <li>Only the survivor can be the first leader. So nothing is committed while the snapshot is on offer, and a voter that has lost its
- *       disk may fetch the snapshot safely.
+ *   <li>Only the survivor can be the first leader. So nothing is committed while the survivor offers its snapshot, and a voter that has
+ *       lost its disk may fetch the snapshot safely.
  *   <li>A recovery replaces only the history that it {@linkplain RecoveryId#follows follows}. The servers of two unrelated recoveries
- *       ignore each other's votes and lists, whatever their epochs, until an operator decides (hazard H55).
- *   <li>If one of two unrelated recoveries has served and has a running member, the snapshot of the other recovery is neither offered nor
- *       fetched. A single server with a new disk could otherwise give the other recovery a quorum.
- *   <li>A server that has served since a recovery's {@linkplain RecoveryCutoff cutoff} refuses that recovery, unless the recovery has
- *       served too. The survivor neither offers its snapshot nor leads while it receives refusals.
+ *       ignore each other's votes and member lists, regardless of their epochs, until an operator chooses one recovery (hazard H55).
+ *   <li>A recovery has <em>served</em> once it has had an established leader. If a running member belongs to a recovery that has served,
+ *       the snapshot of an unrelated recovery is neither offered nor fetched. A single server with a new disk could otherwise give the
+ *       unrelated recovery a quorum.
+ *   <li>A recovery's {@linkplain RecoveryCutoff cutoff} describes the data loss that the operator has accepted. A server that has served
+ *       clients since the cutoff refuses the recovery, unless the recovery has already served. The survivor neither offers its snapshot nor
+ *       leads while it receives refusals.
  * </ol>
  *
  * <p>Owned by the replica thread.
  */
 final class RecoveryFence {
 
-    /** A comment before the member list, which ZooKeeper and earlier releases skip. */
+    /**
+     * Matches the comment lines that describe the sender's recovery. They precede the member list in a notification, and ZooKeeper and
+     * earlier releases skip them.
+     */
     private static final Pattern COMMENT = Pattern.compile(
             "#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?(?:#cutoff .*\n)?(?:#guard .*\n)?");
 
     /** A comment after the member list, with the fingerprint of the recovery that the sender refuses. */
     private static final String REFUSAL = "\n#refused ";
 
-    /** A notification that withdraws the sender's earlier votes and reports. */
+    /** A notification that cancels the sender's earlier notifications, so that the election no longer counts them. */
     private static final Notification ABSTENTION =
             Notification.of(PeerState.OBSERVING, Vote.NONE, Long.MIN_VALUE, null);
 
@@ -80,7 +88,7 @@ final class RecoveryFence {
      * @param notification the notification to pass to the election
      * @param recovery the recovery that the sender's data descends from
      * @param isOffer true if the sender offers the snapshot that this server needs
-     * @param other null unless a recovery separates the sender's history from this server's, and neither history replaces the other
+     * @param other describes the sender if it has a different history and neither history replaces the other; otherwise null
      * @param needsResponse true if the sender should be notified of this server's leader, and the election will not respond
      */
     record Received(
@@ -104,7 +112,10 @@ final class RecoveryFence {
         this.newestAppliedMs = newestAppliedMs;
     }
 
-    /** {@code paddock recover} gives the survivor the epoch after the snapshot's. A server with a copy has the snapshot's own epoch. */
+    /**
+     * True if this server is the survivor and has accepted no further epoch. {@code paddock recover} sets the survivor's epoch to the
+     * snapshot's epoch plus 1. A server that has fetched a copy of the snapshot has the snapshot's epoch.
+     */
     boolean offersSnapshot() {
         long epoch = state.recoveredEpoch();
         return epoch > 0
@@ -133,7 +144,7 @@ final class RecoveryFence {
         return refused.containsKey(sid);
     }
 
-    /** Returns a notification that can carry a refusal, and gets no response. */
+    /** Returns a notification that only serves to carry a refusal. The receiver's election does not respond to it. */
     Notification abstention() {
         return withMembers(ABSTENTION, EnsembleText.write(self.configuration().current()));
     }
@@ -179,68 +190,70 @@ final class RecoveryFence {
         RecoveryId refusedBefore = refused.remove(from);
         String members = n.configuration();
         Matcher comment = COMMENT.matcher(members == null ? "" : members);
-        RecoveryId theirs = RecoveryId.NONE;
+        RecoveryId remote = RecoveryId.NONE;
         boolean isOffer = false;
         if (comment.lookingAt()) {
             members = members.substring(comment.end());
             long epoch = Long.parseLong(comment.group(1));
-            theirs = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
-            boolean hasHadLeader = role.serves() || theirs.equals(refusedBefore);
-            if (theirs.follows(state.id()) && hasServedSince(RecoveryCutoff.find(comment.group()), hasHadLeader)) {
-                return refuse(from, n, theirs);
+            remote = new RecoveryId(epoch, comment.group(3) == null ? 0 : Long.parseLong(comment.group(3)));
+            boolean hasHadLeader = role.serves() || remote.equals(refusedBefore);
+            if (remote.follows(state.id()) && hasServedSince(RecoveryCutoff.find(comment.group()), hasHadLeader)) {
+                return refuse(from, n, remote);
             }
-            boolean offers = comment.group(2) != null && !served.conflictWith(theirs, nowMs);
+            boolean offers = comment.group(2) != null && !served.conflictWith(remote, nowMs);
             if (epoch > Math.max(history.acceptedEpoch(), state.recoveredEpoch())
-                    && !state.joined().excludes(theirs)
-                    && mayBeReplacedBy(theirs, role)
+                    && !state.joined().excludes(remote)
+                    && mayBeReplacedBy(remote, role)
                     && yieldsTo(from, offers, role.serves())
                     && !isForeign(members)) {
-                state.onHeardOf(epoch);
+                state.onRecoveryReported(epoch);
             }
             isOffer = offers && epoch == state.recoveredEpoch() && state.isSuperseded();
         }
         boolean isRefusal =
                 members != null && members.endsWith(REFUSAL + state.id().fingerprint());
         if (self.configuration().current().peer(from) != null) {
-            served.onHeard(from, theirs, n.vote().peerEpoch(), isRefusal, nowMs);
+            served.onNotification(from, remote, n.vote().peerEpoch(), isRefusal, nowMs);
         }
         boolean serves = n.contact() == LeaderContact.WORKS;
         if (isRefusal && !role.serves()) {
             return new Received(
-                    ABSTENTION, theirs, false, new OtherHistories.Server(from, theirs.epoch(), serves, true), false);
+                    ABSTENTION, remote, false, new OtherHistories.Server(from, remote.epoch(), serves, true), false);
         }
-        // Only one of two leaders responds, or they would respond to each other forever.
-        boolean isCall = n.state() == PeerState.LEADING
-                && theirs.fingerprint() > state.id().fingerprint();
-        long sharedEpoch = theirs.isSame(state.id()) ? n.vote().peerEpoch() : 0;
-        long rivalEpoch = isRival(theirs, role) ? theirs.epoch() : epochOfRivalList(members, sharedEpoch);
+        // If two leaders have different histories, only the one with the lower fingerprint responds. Otherwise they
+        // would respond to each other forever.
+        boolean isFromOtherLeader = n.state() == PeerState.LEADING
+                && remote.fingerprint() > state.id().fingerprint();
+        long sharedEpoch = remote.isSame(state.id()) ? n.vote().peerEpoch() : 0;
+        long rivalEpoch = isRival(remote, role) ? remote.epoch() : epochOfRivalList(members, sharedEpoch);
         if (rivalEpoch > 0) {
             return new Received(
                     ABSTENTION,
-                    theirs,
+                    remote,
                     false,
                     new OtherHistories.Server(from, rivalEpoch, serves),
-                    n.state() == PeerState.LOOKING || (isCall && !theirs.isSame(state.id())));
+                    n.state() == PeerState.LOOKING || (isFromOtherLeader && !remote.isSame(state.id())));
         }
         boolean isSecondEnsemble = serves
                 && !state.isSuperseded()
-                && (isOld(n.vote().peerEpoch()) || (theirs.epoch() > history.acceptedEpoch() && history.end() > 0));
-        // The election ignores observers: it counts them neither as a leader's followers nor as rivals.
+                && (isOld(n.vote().peerEpoch()) || (remote.epoch() > history.acceptedEpoch() && history.end() > 0));
+        // Present a sender with an unusable leader as an observer. The election then counts it neither as a follower of
+        // that leader nor as a rival.
         boolean hasLeader = n.state() == PeerState.LEADING || n.state() == PeerState.FOLLOWING;
         PeerState seenAs =
                 hasLeader && (isOld(n.vote().peerEpoch()) || needsNewList(n)) ? PeerState.OBSERVING : n.state();
         return new Received(
                 new Notification(seenAs, n.vote(), n.round(), n.version(), members, n.contact()),
-                theirs,
+                remote,
                 isOffer,
-                isSecondEnsemble ? new OtherHistories.Server(from, theirs.epoch(), true) : null,
-                isSecondEnsemble && isCall);
+                isSecondEnsemble ? new OtherHistories.Server(from, remote.epoch(), true) : null,
+                isSecondEnsemble && isFromOtherLeader);
     }
 
     /**
-     * True if a recovery would lose writes beyond the loss that its operator has accepted. Servers that have lost their disks and started
-     * an empty ensemble are behind the cutoff's zxid, so they do not count. Timestamps matter only if this server has had no leader since
-     * it first learned of the recovery.
+     * True if this server has writes that the recovery would discard, beyond the loss that the operator has accepted. Servers that have
+     * lost their disks and started an empty ensemble are behind the cutoff's zxid, so they do not count. Timestamps matter only if this
+     * server has had no leader since it first learned of the recovery.
      */
     private boolean hasServedSince(RecoveryCutoff cutoff, boolean hasHadLeader) {
         return cutoff != null
@@ -257,42 +270,42 @@ final class RecoveryFence {
         return newestMs;
     }
 
-    private Received refuse(long from, Notification n, RecoveryId theirs) {
+    private Received refuse(long from, Notification n, RecoveryId remote) {
         if (self.configuration().current().peer(from) != null) {
-            refused.put(from, theirs);
+            refused.put(from, remote);
         }
         return new Received(
                 ABSTENTION,
-                theirs,
+                remote,
                 false,
-                new OtherHistories.Server(from, theirs.epoch(), false, true),
+                new OtherHistories.Server(from, remote.epoch(), false, true),
                 n.state() == PeerState.LOOKING);
     }
 
     /**
-     * A server with a copy of the recovered snapshot may be replaced only while idle. If it is joining a leader, it may soon acknowledge
-     * writes.
+     * True if the sender's recovery may replace this server's data. A server with a copy of another recovery's snapshot gives up that copy
+     * only while it is idle. If it is joining a leader, it may soon acknowledge writes.
      */
-    private boolean mayBeReplacedBy(RecoveryId theirs, EnsembleRole role) {
+    private boolean mayBeReplacedBy(RecoveryId remote, EnsembleRole role) {
         boolean isIdle = state.isSuperseded() || (role instanceof Looking && history.atRest());
-        return isIdle ? state.id().yieldsTo(theirs, history.acceptedEpoch()) : theirs.follows(state.id());
+        return isIdle ? state.id().yieldsTo(remote, history.acceptedEpoch()) : remote.follows(state.id());
     }
 
-    private boolean isRival(RecoveryId theirs, EnsembleRole role) {
-        if (state.joined().excludes(theirs)) {
+    private boolean isRival(RecoveryId remote, EnsembleRole role) {
+        if (state.joined().excludes(remote)) {
             return true;
         }
         RecoveryId own = state.id();
         return own.exists()
-                && !own.isSame(theirs)
-                && !own.follows(theirs)
-                && !(state.isSuperseded() && mayBeReplacedBy(theirs, role));
+                && !own.isSame(remote)
+                && !own.follows(remote)
+                && !(state.isSuperseded() && mayBeReplacedBy(remote, role));
     }
 
     /**
-     * Returns the epoch of another recovery if the member list comes from that recovery; otherwise 0. A dynamic list spreads without the
-     * data, and the higher version would win. A version at the start of an epoch comes either from a recovery, or from that epoch's leader
-     * if its zoo.cfg had no version.
+     * Returns the epoch of another recovery if the member list comes from that recovery; otherwise 0. With dynamic reconfiguration, servers
+     * adopt any list with a higher version from a notification, even without the data that belongs to it. A version with the zxid counter 0
+     * comes from a recovery, or from a leader whose zoo.cfg had no version.
      *
      * @param sharedEpoch an epoch that this server's recovery has reached, according to the sender
      */
@@ -315,8 +328,8 @@ final class RecoveryFence {
 
     /**
      * True if this server gives up its data for the sender's recovery. A serving server does so only if the recovery still offers its
-     * snapshot, because any other recovery may be a stray data directory from another ensemble. An initialized, empty voter keeps its vote
-     * if the others may need it.
+     * snapshot, because any other recovery may be a stray data directory from another ensemble. A voter with an initialized but empty data
+     * directory continues to vote if the other voters may need it.
      */
     private boolean yieldsTo(long from, boolean offers, boolean serves) {
         Ensemble members = self.configuration().current();
@@ -334,13 +347,13 @@ final class RecoveryFence {
     private boolean isForeign(String members) {
         boolean differs = false;
         try {
-            for (Peer theirs : EnsembleText.read(members).peers()) {
-                Peer ours = self.configuration().current().peer(theirs.sid());
-                if (ours != null && !ours.hasWildcard() && !theirs.hasWildcard()) {
-                    if (ours.addresses()
+            for (Peer remote : EnsembleText.read(members).peers()) {
+                Peer own = self.configuration().current().peer(remote.sid());
+                if (own != null && !own.hasWildcard() && !remote.hasWildcard()) {
+                    if (own.addresses()
                             .get(0)
                             .host()
-                            .equalsIgnoreCase(theirs.addresses().get(0).host())) {
+                            .equalsIgnoreCase(remote.addresses().get(0).host())) {
                         return false;
                     }
                     differs = true;
@@ -365,15 +378,18 @@ final class RecoveryFence {
                 && !isVoterOfSameList(n);
     }
 
-    /** Servers with the recovered snapshot and their old list could form a second quorum in a later epoch. */
+    /**
+     * True if this server is a voter, and has the same voters, groups and weights as the sender. Only then may it fetch the recovered
+     * snapshot. Servers with that snapshot and their old member list could form a second quorum in a later epoch.
+     */
     boolean isVoterOfSameList(Notification n) {
-        Ensemble ours = self.configuration().current();
+        Ensemble own = self.configuration().current();
         try {
-            Ensemble theirs = EnsembleText.read(n.configuration());
-            return ours.isVoter(self.sid())
-                    && ours.voters().equals(theirs.voters())
-                    && ours.groups().equals(theirs.groups())
-                    && ours.weights().equals(theirs.weights());
+            Ensemble remote = EnsembleText.read(n.configuration());
+            return own.isVoter(self.sid())
+                    && own.voters().equals(remote.voters())
+                    && own.groups().equals(remote.groups())
+                    && own.weights().equals(remote.weights());
         } catch (MalformedRecord unreadable) {
             return false;
         }
@@ -383,7 +399,7 @@ final class RecoveryFence {
      * Sends the snapshot if a learner's first packet requests it. The learner's responses are ignored, and the learner closes the
      * connection.
      */
-    boolean trySendSnapshot(long link, QuorumPacket first, long nowMs, EnsembleEffects effects) {
+    boolean trySendSnapshot(long connectionId, QuorumPacket first, long nowMs, EnsembleEffects effects) {
         if (!mayOffer(nowMs) || first.type() != PacketType.OBSERVER_INFO || !isOld(Zxid.epoch(first.zxid()))) {
             return false;
         }
@@ -392,15 +408,16 @@ final class RecoveryFence {
             return false;
         }
         effects.send(
-                link, QuorumPacket.of(PacketType.LEADER_INFO, history.end(), new LeaderInfo(true, null).toBytes()));
-        effects.sendSnapshot(link, history.end());
+                connectionId,
+                QuorumPacket.of(PacketType.LEADER_INFO, history.end(), new LeaderInfo(true, null).toBytes()));
+        effects.sendSnapshot(connectionId, history.end());
         effects.send(
-                link,
+                connectionId,
                 QuorumPacket.of(
                         PacketType.NEW_LEADER,
                         history.end(),
                         self.guard().announcement(self.configuration().text())));
-        effects.send(link, QuorumPacket.of(PacketType.UP_TO_DATE, -1));
+        effects.send(connectionId, QuorumPacket.of(PacketType.UP_TO_DATE, -1));
         return true;
     }
 }

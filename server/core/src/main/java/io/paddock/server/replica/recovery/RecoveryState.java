@@ -6,7 +6,8 @@ import io.paddock.server.zab.history.RecoveryId;
 import io.paddock.server.zab.peer.EnsembleEffects;
 
 /**
- * Tracks the recovery that this server's data descends from, and any newer recovery whose data this server is waiting for.
+ * Tracks which recovery (run of {@code paddock recover}) this server's data descends from. If the server has learned of a newer recovery
+ * and is waiting for its data, this class tracks that recovery too.
  *
  * <p>Owned by the replica thread.
  */
@@ -26,7 +27,10 @@ public final class RecoveryState {
         return id;
     }
 
-    /** Returns the epoch of the newest recovery that this server's tree descends from or that this server has learned of; 0 if there is none. */
+    /**
+     * Returns the epoch of the newest known recovery, or 0 if there is none. The server knows a recovery from its own tree or from another
+     * server.
+     */
     public long recoveredEpoch() {
         return recoveredEpoch;
     }
@@ -46,16 +50,16 @@ public final class RecoveryState {
     }
 
     /** Adopts the recovery of a new tree, and forgets any recovery that this server knows only from notifications. */
-    void onNewTree(RecoveryId ofTree) {
-        id = ofTree;
-        recoveredEpoch = ofTree.epoch();
+    void onNewTree(RecoveryId treeRecovery) {
+        id = treeRecovery;
+        recoveredEpoch = treeRecovery.epoch();
     }
 
-    void onHeardOf(long epoch) {
+    void onRecoveryReported(long epoch) {
         recoveredEpoch = epoch;
     }
 
-    /** Gives up this server's vote until it has the given recovery's data. The change is durable once the disk is idle again. */
+    /** Records that this server must not vote until it has the given recovery's data. The record is durable once the disk is idle again. */
     void join(RecoveryId other, EnsembleEffects effects) {
         joined = new JoinedRecovery(other, false);
         recoveredEpoch = other.epoch();

@@ -5,37 +5,45 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The recoveries that have had a leader, according to recent notifications from members. Entries expire, so that an operator can abandon a
- * recovery by stopping its servers.
+ * Tracks which recoveries (runs of {@code paddock recover}) have had a leader, according to recent notifications from members. It also
+ * tracks the members that refuse this server's recovery. Entries expire, so that an operator can abandon a recovery by stopping its
+ * servers.
  *
  * <p>Owned by the replica thread.
  */
 final class ServedRecoveries {
 
-    private record Heard(RecoveryId recovery, boolean refuses, long atMs) {}
+    private record Report(RecoveryId recovery, boolean refuses, long atMs) {}
 
-    private final TreeMap<Long, Heard> bySid = new TreeMap<>();
+    private final TreeMap<Long, Report> bySid = new TreeMap<>();
 
-    /** A member refuses this server's recovery if it has served since that recovery was made. */
-    void onHeard(long from, RecoveryId recovery, long currentEpoch, boolean refuses, long nowMs) {
+    /**
+     * Records a member's notification.
+     *
+     * @param refuses true if the member refuses this server's recovery, because the member has served clients since that recovery was made
+     */
+    void onNotification(long from, RecoveryId recovery, long currentEpoch, boolean refuses, long nowMs) {
         if (refuses || recovery.hasServed(currentEpoch)) {
-            bySid.put(from, new Heard(recovery, refuses, nowMs));
+            bySid.put(from, new Report(recovery, refuses, nowMs));
         } else {
             bySid.remove(from);
         }
     }
 
-    /** True if a member has served under another recovery, which the given recovery was not made to replace. */
+    /**
+     * True if a member has served clients under a conflicting recovery. Any other recovery conflicts, unless the given recovery was made to
+     * replace it.
+     */
     boolean conflictWith(RecoveryId recovery, long nowMs) {
         return recent(nowMs)
-                .anyMatch(heard -> !recovery.isSame(heard.recovery()) && !recovery.follows(heard.recovery()));
+                .anyMatch(report -> !recovery.isSame(report.recovery()) && !recovery.follows(report.recovery()));
     }
 
     boolean anyRefuses(long nowMs) {
-        return recent(nowMs).anyMatch(Heard::refuses);
+        return recent(nowMs).anyMatch(Report::refuses);
     }
 
-    private Stream<Heard> recent(long nowMs) {
-        return bySid.values().stream().filter(heard -> nowMs - heard.atMs() <= OtherHistories.VALID_MS);
+    private Stream<Report> recent(long nowMs) {
+        return bySid.values().stream().filter(report -> nowMs - report.atMs() <= OtherHistories.VALID_MS);
     }
 }

@@ -18,15 +18,17 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Makes it safe to edit or revert the member list after a recovery, although the quorums of the two lists may not overlap (hazard H54). It
- * does nothing in an ensemble that was never recovered, or whose recovery has ended.
+ * Makes it safe to edit or revert the member list after a recovery, although the quorums of the two lists may not overlap (hazard H54). A
+ * recovery is a run of {@code paddock recover}. While the guard is active, each server keeps a <em>record</em> on disk of the member lists
+ * that may have committed transactions ({@link RecordedVoters}). The guard does nothing in an ensemble that was never recovered, or whose
+ * recovery has ended.
  *
  * <ol>
  *   <li>Besides its own quorum, a new leader needs a follower from every quorum of each recorded list. So the new leader has all commits
  *       that were made under those lists, and their leaders can no longer commit.
  *   <li>The leader and its learners record all these lists, and the leader's own list, before they write the epoch as their current epoch.
- *   <li>Once the leader is established, they keep only the leader's list. A server with an older record then finds a later history in every
- *       quorum.
+ *   <li>Once the leader is established, they keep only the leader's list. That is safe, because every quorum of an older list now includes
+ *       a server with a newer history.
  *   <li>Only {@code paddock recover} starts a guard. A server without a record can get a record only from a server that has one.
  *   <li>The <em>usual</em> list is the list from before the recovery. A leader ends the guard when all voters of that list follow it and
  *       use that list. The end is final, and is announced in notifications.
@@ -67,11 +69,14 @@ final class VoterGuard {
         return recorded().lists().isEmpty() ? GuardReports.State.UNKNOWN : GuardReports.State.ACTIVE;
     }
 
-    /** A server can have the data without the record: after an upgrade, or after a crash between a snapshot and NEWLEADER. */
+    /**
+     * True if the guard is active. Reports from other members count too, because a server can have the recovered data without a record.
+     * That happens after an upgrade, or after a crash between receiving a snapshot and NEWLEADER.
+     */
     private boolean isActive() {
         return state.id().exists()
                 && !recorded().hasEnded()
-                && (!recorded().lists().isEmpty() || others.isActiveAnywhere(state.id()));
+                && (!recorded().lists().isEmpty() || others.isActiveOnAnyMember(state.id()));
     }
 
     /** Returns null if this server's data was never recovered. */
@@ -83,7 +88,9 @@ final class VoterGuard {
         return state.id().exists() ? RecoveryProgress.ENDED : null;
     }
 
-    /** Returns null if this server's recovery has served, or if the cutoff is unknown. */
+    /**
+     * Returns the data loss that the operator has accepted. Returns null if that is unknown, or if the recovery has already had a leader.
+     */
     RecoveryCutoff cutoff() {
         return state.id().hasServed(history.currentEpoch()) ? null : recorded().cutoff();
     }
@@ -91,16 +98,16 @@ final class VoterGuard {
     /** Returns a recorded list that could continue without these servers, or null if they may establish a leader. */
     Ensemble listThatDecidesWithout(LongPredicate servers) {
         return otherLists().stream()
-                .filter(list -> !mayEnd(list, servers))
+                .filter(list -> !blocksEveryQuorum(list, servers))
                 .findFirst()
                 .orElse(null);
     }
 
     /**
-     * True if the servers include a member of every quorum of the list. With an even number of voters, that is true of both halves. Only
-     * the half with the lowest ID counts, or the two halves could move to different lists.
+     * True if the servers include a member of every quorum of the list. With an even number of voters, each half of the voters meets this
+     * condition. Only the half that contains the lowest ID is accepted, because the two halves could otherwise move to different lists.
      */
-    private static boolean mayEnd(Ensemble list, LongPredicate servers) {
+    private static boolean blocksEveryQuorum(Ensemble list, LongPredicate servers) {
         return list.isQuorum(servers)
                 || (!list.isQuorum(servers.negate())
                         && servers.test(list.voters().get(0)));
@@ -113,8 +120,8 @@ final class VoterGuard {
     }
 
     /**
-     * True if a reconfig has replaced the list. A committed reconfig had a quorum of both lists, and its version is the zxid of a
-     * transaction.
+     * True if a reconfig has replaced the list. That is safe, because a committed reconfig had a quorum of both lists. A list from a
+     * reconfig is recognized by its version, which is the zxid of a transaction.
      */
     private boolean isReconfigured(Ensemble list) {
         long version = configuration.current().version();
@@ -135,7 +142,7 @@ final class VoterGuard {
         update(lists, effects);
     }
 
-    /** Returns the data of NEWLEADER. */
+    /** Returns the data of NEWLEADER: the given member list, followed by this server's record as comments. */
     byte[] announcement(byte[] list) {
         String members = new String(list, StandardCharsets.UTF_8);
         return (members + recorded().toComments()).getBytes(StandardCharsets.UTF_8);
@@ -165,13 +172,13 @@ final class VoterGuard {
         if (usual == null
                 || !usual.sameVoters(configuration.current())
                 || configuration.changes()
-                || hasOutrankedList()) {
+                || hasPreRecoveryList()) {
             return;
         }
         List<Followership.Standing> followers = role.followership().learners().stream()
                 .filter(learner -> learner.follower() && configuration.current().peer(learner.sid()) != null)
                 .toList();
-        boolean haveRejoined = followers.stream().allMatch(this::servesWithOurList)
+        boolean haveRejoined = followers.stream().allMatch(this::servesWithSameList)
                 && usual.voters().stream()
                         .allMatch(sid -> sid == ownSid || followers.stream().anyMatch(each -> each.sid() == sid));
         if (haveRejoined) {
@@ -179,17 +186,20 @@ final class VoterGuard {
         }
     }
 
-    /** The dynamic list with the highest version spreads. A list from before the recovery would lose to the list of any server that rejoins. */
-    private boolean hasOutrankedList() {
+    /**
+     * True if this server's dynamic member list has a version from before the recovery. Servers adopt the list with the highest version, so
+     * the list of any rejoining server could replace this one.
+     */
+    private boolean hasPreRecoveryList() {
         return configuration.changeable()
                 && Zxid.epoch(configuration.current().version()) < state.id().epoch();
     }
 
     /**
-     * A serving follower has this leader's epoch on disk. It receives a dynamic list through the log, and a static list only from an
-     * operator.
+     * True if the follower serves clients and uses this leader's member list. A serving follower has this leader's epoch on disk. It
+     * receives a dynamic list through the log, but a static list only from an operator.
      */
-    private boolean servesWithOurList(Followership.Standing follower) {
+    private boolean servesWithSameList(Followership.Standing follower) {
         Ensemble list = configuration.current();
         return follower.serves()
                 && (configuration.changeable()
@@ -199,7 +209,8 @@ final class VoterGuard {
 
     /**
      * Ends the guard if another member has reported the end. A server that has had no leader since the recovery must wait, because it still
-     * needs its cutoff. The end also waits while a truncation or a snapshot is in progress, because either may replace the tree.
+     * needs the {@link RecoveryCutoff} in its record. It also waits while a truncation or a snapshot is in progress, because either may
+     * replace the tree.
      */
     void adoptReportedEnd(EnsembleEffects effects) {
         if (state.id().hasServed(history.currentEpoch())
@@ -211,7 +222,7 @@ final class VoterGuard {
         }
     }
 
-    /** Transfers the previous record, whether active or ended, to the recovery that the tree names now. */
+    /** Keeps the previous record, whether active or ended, after a restore has given the tree a different recovery ID. */
     void carryOver(RecordedVoters before, EnsembleEffects effects) {
         if (before.recovery() != 0) {
             record(new RecordedVoters(state.id().fingerprint(), before.lists(), before.usual(), null), effects);
