@@ -19,7 +19,13 @@ import java.util.Set;
 
 /**
  * Tracks which connection of this server may use each session, and for how long that session is safe from expiry. An entry remains until
- * its session ends, because the writes of a closed connection can still arrive. Owned by the replica thread.
+ * its session is closed or expires, because the writes of a closed connection can still arrive.
+ *
+ * <p>When a client reconnects, the leader commits a {@link SessionMarker}. The marker's zxid is the new connection's token, and the marker
+ * <em>fences</em> the older connections, so that they can no longer write. A session is safe from expiry for one timeout after its last
+ * <em>confirmed</em> activity, which is activity that a leader with a quorum knows of.
+ *
+ * <p>Owned by the replica thread.
  */
 public final class Attachments {
 
@@ -80,8 +86,8 @@ public final class Attachments {
     }
 
     /**
-     * Lets the client resume its session. Every write of the session's earlier connections must be committed on this server, or must
-     * precede the marker that the token identifies.
+     * Lets the client resume its session. Call only if every write of the session's earlier connections is committed on this server, or
+     * precedes the marker that the token identifies.
      */
     public void grant(Resumption resumption, long token) {
         Attachment attachment = resumption.attachment();
@@ -98,9 +104,9 @@ public final class Attachments {
     }
 
     /**
-     * Tells the client that it cannot resume its session.
+     * Notifies the client that it cannot resume its session.
      *
-     * @param inTree true if the session's end is not committed, so that a later leader may continue the session
+     * @param inTree true if the session's closing is not committed yet, so that a later leader may continue the session
      */
     public void refuse(Resumption resumption, boolean inTree) {
         Attachment attachment = resumption.attachment();
@@ -170,7 +176,7 @@ public final class Attachments {
         }
     }
 
-    /** Called when the term (period of serving) has ended. No more requests arrive from its connections. */
+    /** Called when this server has stopped serving its clients. No more requests arrive from the old connections. */
     public void clear() {
         bySession.clear();
         unconfirmed.clear();
@@ -207,8 +213,8 @@ public final class Attachments {
     }
 
     /**
-     * Reports the unconfirmed activity to a new role. A report has no timestamp, so old activity would renew a dead client's session.
-     * Activity older than a third of the timeout is therefore dropped; a live client has pinged again by then.
+     * Reports the unconfirmed activity again, to a new role. The leader treats reported activity as current, so old activity would renew a
+     * dead client's session. Activity older than a third of the timeout is therefore dropped; a live client has pinged again by then.
      */
     public void reportAgain(Serving serving) {
         for (int left = unconfirmed.size(); left > 0; left--) {

@@ -17,8 +17,12 @@ import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 
 /**
- * A write, a sync or a session creation of this server's clients that has no response yet. Compared by identity. Owned
- * by the replica thread.
+ * A write, a sync or a session creation that a client of this server has requested, and that has no response yet. Compared by identity.
+ *
+ * <p>A write is matched to its transaction by session ID and xid. Two connections of one session can use the same xid, so the match also
+ * uses the connection's fencing token, which is the zxid of its {@link SessionMarker}.
+ *
+ * <p>Owned by the replica thread.
  */
 public final class PendingRequest implements WriteRequest.Origin {
 
@@ -30,7 +34,7 @@ public final class PendingRequest implements WriteRequest.Origin {
     /** Whether the request went to the leader with a fencing token. */
     private boolean fenced;
 
-    /** True if the leader does not support the request, and was sent a substitute. */
+    /** True if the leader does not support the request, so that this server sent a {@linkplain #substitute placeholder} instead. */
     private boolean unsupported;
 
     /**
@@ -72,13 +76,15 @@ public final class PendingRequest implements WriteRequest.Origin {
     }
 
     /**
-     * Whether a transaction for which {@link #isResultOf} holds may be the result of another connection's write with the same xid.
+     * True if the transaction may be the result of another connection's write with the same xid. Call only if {@link #isResultOf} has
+     * accepted the transaction.
      *
      * @param lastMarker the zxid of the session's last marker that this server has applied
      */
     public boolean mayBeOfAnotherConnection(Txn txn, long lastMarker) {
         return (attachment != null && attachment.isFencedBy(lastMarker))
-                // The connection's marker was lost with its leader, and so was this write.
+                // The leader failed before it committed this connection's marker, so it did not commit this write
+                // either.
                 || (fenced && attachment.awaitsMarker() && lastMarker < attachment.token())
                 || (!fenced && !TxnShape.fits(request.body(), txn));
     }
@@ -118,8 +124,8 @@ public final class PendingRequest implements WriteRequest.Origin {
     }
 
     /**
-     * Every leader turns a multi without a body into an error transaction. So the error response stays in order with the connection's other
-     * writes.
+     * Returns a placeholder for a request that the leader does not support: a multi without a body. Every leader turns such a multi into an
+     * error transaction, so the error response stays in order with the connection's other writes.
      */
     private WriteRequest substitute() {
         return new WriteRequest(null, request.sessionId(), request.cxid(), OpCode.MULTI, null, request.identities());
@@ -130,7 +136,7 @@ public final class PendingRequest implements WriteRequest.Origin {
         if (unsupported && applied.err() == ErrorCode.MARSHALLING_ERROR.code()) {
             return new Outcome(OpCode.ERROR, ErrorCode.UNIMPLEMENTED.code(), null, null, null);
         } else if (request.type() == OpCode.RAISE_VERSIONS && applied.parts() != null) {
-            // The response has no body. The type tells the audit log whether anything has changed.
+            // The response has no body. The audit log uses the type to determine whether anything has changed.
             boolean unchanged = applied.parts().stream().allMatch(part -> part.type() == OpCode.CHECK);
             return new Outcome(unchanged ? OpCode.CHECK : request.type(), 0, null, null, null);
         }
@@ -143,7 +149,8 @@ public final class PendingRequest implements WriteRequest.Origin {
                 && header.cxid() == request.cxid()
                 && mayBecome(header.type())
                 && !(fenced && txn.zxid() < attachment.token())
-                // Until a later marker is applied, such an error belongs to an older connection that used the same xid.
+                // Until a later marker is applied, a SESSION_MOVED error belongs to an older connection that used the
+                // same xid.
                 && !(fenced && !attachment.isRevoked() && SessionMarker.isSessionMoved(txn));
     }
 

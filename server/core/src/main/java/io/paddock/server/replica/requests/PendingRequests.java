@@ -25,14 +25,17 @@ import java.util.stream.Stream;
 /**
  * The requests of this server's clients, from their submission to their response, in every role and between two roles.
  *
- * <p>A leader proposes the writes of one server in the order in which they were sent. So a committed transaction is either the result of
- * the oldest pending write, or of no pending write. That also holds in the history of a later leader, where the surviving writes are a
- * prefix of the sent writes.
+ * <p>A leader proposes the writes of one server in the order in which they were sent. So only the oldest pending write can match a
+ * committed transaction. The same is true after a leader change, because the new leader's history contains a prefix of the sent writes.
+ *
+ * <p>Between two leaders, the server can keep its client connections open. During this <em>hold</em>, new requests are queued. Afterwards,
+ * the queued requests and the uncommitted writes are sent to the new leader.
  *
  * <p>Owned by the replica thread.
  */
 public final class PendingRequests {
 
+    /** The origin of a sync that waits until the leader has committed all writes that it has received. See {@link #sendBarrier}. */
     private record Barrier() implements WriteRequest.Origin {}
 
     private final Attachments attachments;
@@ -83,7 +86,8 @@ public final class PendingRequests {
         if (serving == null) {
             unsent.add(request);
         } else if (serving != Serving.NOBODY) {
-            // Upgrade the session only now: if a hold drops the request, the session must still be local.
+            // Upgrade a local session only when its request is really sent. If the request is dropped during a hold,
+            // the session must still be local.
             if (request.isAttached() && locals.mustBecomeGlobal(request.request())) {
                 locals.handOver(request.request().sessionId());
                 submit(PendingRequest.creation(request.number(), request.attachment()));
@@ -114,21 +118,21 @@ public final class PendingRequests {
             }
             return taken;
         } else if (serving == null && txn.header().cxid() != 0 && !SessionMarker.isSessionMoved(txn)) {
-            // A write from a held connection should have matched. Resending that connection's writes could duplicate
-            // one of them.
+            // During a hold, this transaction matched no pending write. If its session has a connection here, the state
+            // of that connection's writes is unknown. Resending them could duplicate one, so close the connection.
             attachments.close(attachments.of(txn.header().sessionId()), CloseReason.UNKNOWN_OUTCOME);
         }
         return null;
     }
 
     /**
-     * Called when the leader has responded to a sync: a client's sync, a barrier, or the sync that ends a reconnect under a leader without
-     * markers.
+     * Called when the leader has responded to a sync. That is a client's sync, a {@link Barrier}, or a sync that completes a reconnect. A
+     * reconnect uses a sync if this server gets no {@link SessionMarker} token from its leader.
      */
     public void onSynced(WriteRequest.Origin origin) {
         if (origin instanceof Resumption resumption) {
-            // With a ZooKeeper observer master, the history has markers, but this server cannot tell which marker
-            // belongs to this connection.
+            // The connection gets no token. If this server is behind a ZooKeeper observer master, the history does
+            // contain markers, but this server cannot determine which marker belongs to this connection.
             attachments.grant(resumption, SessionMarker.NO_TOKEN);
         } else if (origin instanceof Barrier) {
             barrierPassed = true;
@@ -138,8 +142,9 @@ public final class PendingRequests {
     }
 
     /**
-     * Called when an observer master has refused this write, because the session has moved to another server that it serves. A client may
-     * repeat an xid, so the xid does not identify the write. The connection closes anyway, so all its writes are dropped.
+     * Called when an observer master has refused this write, because the session has moved to the master itself or to another of its
+     * observers. A client may repeat an xid, so the xid does not identify the write. The connection closes anyway, so all its writes are
+     * dropped.
      */
     void onReturned(ForwardedRequest write) {
         for (Iterator<PendingRequest> all = writes.iterator(); all.hasNext(); ) {
@@ -202,7 +207,7 @@ public final class PendingRequests {
         return repeated;
     }
 
-    /** Called when the term (period of serving) has ended, so that no client waits for a response. */
+    /** Called when this server has stopped serving its clients, so that no client waits for a response. */
     public void clear() {
         serving = Serving.NOBODY;
         locals.endUpgrades();
