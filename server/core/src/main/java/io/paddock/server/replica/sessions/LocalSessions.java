@@ -30,8 +30,11 @@ import java.util.Set;
  */
 public final class LocalSessions {
 
-    /** The maximum number of sessions that expire in one tick. Each expiry logs a message, and no PING is sent meanwhile. */
-    private static final int ENDED_PER_TICK = 1_000;
+    /**
+     * The maximum number of sessions that expire in one tick. Each expiry logs a message, and the replica thread cannot send PINGs to other
+     * servers meanwhile.
+     */
+    private static final int EXPIRED_PER_TICK_MAX = 1_000;
 
     private final SessionTable table;
     private final SessionScope newSessions;
@@ -58,7 +61,10 @@ public final class LocalSessions {
         return table.count();
     }
 
-    /** Local sessions may use the heap that the tree leaves free, or a reserved share when the tree is full. */
+    /**
+     * True if there is enough heap for another local session. Local sessions may use the heap that the tree leaves free, or a reserved
+     * share when the tree is full.
+     */
     public boolean admitsAnother(Capacity capacity, long treeBytes) {
         long bytes = (long) count() * Footprint.SESSION_BYTES;
         boolean fits = bytes < Math.max(capacity.sessionBytes(), capacity.treeBytes() - treeBytes);
@@ -75,18 +81,18 @@ public final class LocalSessions {
 
     /** Resumes a local session. Returns false if the ID is not that of a local session. */
     public boolean tryResume(long id, int timeoutMs, ClientConnection connection) {
-        boolean ours = table.resume(id, timeoutMs, connection, clock.nowMs());
-        if (ours) {
+        boolean isLocal = table.resume(id, timeoutMs, connection, clock.nowMs());
+        if (isLocal) {
             stream.opened(new SessionOpened(connection, id, timeoutMs));
         }
-        return ours;
+        return isLocal;
     }
 
-    public boolean tryTouch(long id, long heardMs) {
+    public boolean tryTouch(long id, long activeMs) {
         if (!contains(id)) {
             return false;
         }
-        table.touch(id, clock.fromStepTime(heardMs));
+        table.touch(id, clock.fromStepTime(activeMs));
         return true;
     }
 
@@ -106,7 +112,7 @@ public final class LocalSessions {
 
     public void onTick() {
         clock.renew(0);
-        for (long id : table.expired(clock.nowMs(), ENDED_PER_TICK)) {
+        for (long id : table.expired(clock.nowMs(), EXPIRED_PER_TICK_MAX)) {
             listener.sessionExpired(id, table.timeoutMs(id));
             end(id);
         }
@@ -117,7 +123,7 @@ public final class LocalSessions {
         table.awaitReturns(clock.nowMs());
     }
 
-    /** Ends all local sessions. None of them can be resumed afterwards. */
+    /** Closes all local sessions. None of them can be resumed afterwards. */
     public void endAll() {
         table.ids().forEach(this::end);
     }
@@ -129,7 +135,7 @@ public final class LocalSessions {
                 && makesEphemeral(request.body());
     }
 
-    /** Begins the upgrade: the session is no longer local. */
+    /** Begins the upgrade to a global session. From now on, the session is not local. */
     public void handOver(long id) {
         table.remove(id);
         upgrading.add(id);
@@ -145,14 +151,14 @@ public final class LocalSessions {
         upgrading.remove(id);
     }
 
-    /** Called when all pending creations have been dropped. */
+    /** Called when all pending requests to create global sessions have been dropped. */
     public void endUpgrades() {
         upgrading.clear();
     }
 
     /**
      * Returns the outcome to send to the client. If a local session creates an ephemeral znode, the leader reports an expired session,
-     * because the session is not in its table. This method replaces that error with the one for local sessions.
+     * because the session is not in its table. This method replaces that error with EPHEMERAL_ON_LOCAL_SESSION.
      */
     public Outcome toClient(WriteRequest request, Outcome outcome) {
         boolean refused = outcome.err() == ErrorCode.SESSION_EXPIRED.code()

@@ -20,7 +20,7 @@ public final class SessionClock {
     /** This clock's time at its latest stop, or at its start. */
     private long lastStopMs;
 
-    /** Creates a clock that starts at the current step time, and runs for {@code renewalMs} after its start and after each renewal. */
+    /** Creates a clock that starts at {@link StepTime#nowMs}, and runs for {@code renewalMs} after its start and after each renewal. */
     public SessionClock(StepTime time, long renewalMs) {
         this.time = time;
         this.renewalMs = renewalMs;
@@ -38,19 +38,24 @@ public final class SessionClock {
         return fromStepTime(time.nowMs());
     }
 
-    /** Converts a recent step time. A time before the latest stop becomes the time of that stop. */
+    /**
+     * Converts a recent {@link StepTime#nowMs} value to this clock. A time before the latest stop is converted to the time of that stop.
+     */
     public long fromStepTime(long stepMs) {
         countStop();
         return Math.max(lastStopMs, stepMs - stoppedMs);
     }
 
-    /** Returns the step time at which this clock will reach {@code clockMs}, unless it stops again. */
+    /** Returns the {@link StepTime#nowMs} value at which this clock will reach {@code clockMs}, unless it stops again. */
     public long toStepTime(long clockMs) {
         countStop();
         return clockMs + stoppedMs;
     }
 
-    /** Accounts for a stop since the last renewal. A test that advances the time manually causes no stop. */
+    /**
+     * If the last renewal has expired, counts the time since then as a stop. The clock never stops in a test that advances the time
+     * manually.
+     */
     private void countStop() {
         if (time.nowMs() > runsUntilMs && !time.isManual()) {
             lastStopMs = runsUntilMs - stoppedMs;
