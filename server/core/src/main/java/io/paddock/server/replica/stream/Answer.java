@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param zxid the zxid of the request's transaction
  * @param outcome null if the session has moved to another connection; the event loop then closes this connection without a response
- * @param readsBefore the results of the deferred reads that the replica looked up before it applied the write; only the write's event loop
- *     reads the list, and empties it
+ * @param readsBefore the results of earlier reads of the same connection ({@link DeferredRead}), which the replica looked up before it
+ *     applied the write. Only the event loop that submitted the write uses this list, and that loop empties it.
  */
 public record Answer(WriteRequest.Origin origin, long zxid, Outcome outcome, List<DeferredRead.Result> readsBefore) {
 

@@ -12,7 +12,7 @@ import java.util.Collection;
  */
 final class ChangeIndex {
 
-    /** An entry consists of a key in the high bits, and the number of a change in this many low bits. */
+    /** An entry consists of a key in the high bits, and the change's position within the page in this many low bits. */
     private static final int NUMBER_BITS = 8;
 
     static final int CHANGES_MAX = 1 << NUMBER_BITS;
@@ -25,7 +25,7 @@ final class ChangeIndex {
     /** The entries in ascending order. */
     private final int[] entries;
 
-    /** Has one bit for each value of the keys' high bits. Most searches end at this filter. */
+    /** A prefilter with one bit for each value of a key's high bits. Most lookups find their bit clear, and skip the binary search. */
     private final BitSet filter = new BitSet(1 << FILTER_BITS);
 
     private ChangeIndex(int[] entries) {
@@ -49,17 +49,20 @@ final class ChangeIndex {
         return keys;
     }
 
-    /** Returns the numbers of the changes that are indexed under these {@linkplain #keysOf keys}. Visits each entry at most once. */
+    /**
+     * Returns the positions within the page of the changes that are indexed under these {@linkplain #keysOf keys}. Visits each entry at
+     * most once.
+     */
     BitSet find(int[] keys) {
         BitSet numbers = new BitSet();
-        int at = 0;
+        int position = 0;
         for (int key : keys) {
             if (filter.get(filterBitOf(key))) {
-                int found = Arrays.binarySearch(entries, at, entries.length, key);
-                for (at = found < 0 ? ~found : found;
-                        at < entries.length && (entries[at] & -CHANGES_MAX) == key;
-                        at++) {
-                    numbers.set(entries[at] - key);
+                int found = Arrays.binarySearch(entries, position, entries.length, key);
+                for (position = found < 0 ? ~found : found;
+                        position < entries.length && (entries[position] & -CHANGES_MAX) == key;
+                        position++) {
+                    numbers.set(entries[position] - key);
                 }
             }
         }
@@ -93,8 +96,8 @@ final class ChangeIndex {
         private int size;
         private int number;
 
-        /** @param ofChildren true if the change also affects the parent's list of children */
-        void add(Path path, boolean ofChildren) {
+        /** @param affectsParent true if the change also affects the parent's list of children */
+        void add(Path path, boolean affectsParent) {
             long hash = ROOT_HASH;
             long parentHash = ROOT_HASH;
             for (byte next : path.utf8()) {
@@ -106,7 +109,7 @@ final class ChangeIndex {
             }
             addEntry(hash, RECURSIVE);
             addEntry(path.isRoot() ? ROOT_HASH : hash, PERSISTENT);
-            if (ofChildren) {
+            if (affectsParent) {
                 addEntry(parentHash, PERSISTENT);
             }
             number++;

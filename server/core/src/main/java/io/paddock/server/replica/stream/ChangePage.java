@@ -37,7 +37,10 @@ final class ChangePage {
 
     private final List<List<Acl>> acls = new ArrayList<>();
 
-    /** The index of each list in {@link #acls}. Identity is enough, because the tree has one object for each list. Never iterated. */
+    /**
+     * The index of each list in {@link #acls}. Comparing by identity is enough, because the tree shares one object among equal lists. Never
+     * iterated.
+     */
     private final IdentityHashMap<List<Acl>, Integer> aclIndexes = new IdentityHashMap<>();
 
     /** The encoded size of the ACL lists. They count toward the page's size, because the tree may no longer reference them. */
@@ -47,8 +50,9 @@ final class ChangePage {
     private long lastZxid;
 
     /**
-     * Built by the first reader that needs it, so that writes do not pay for it. Several readers may build it concurrently, which is safe
-     * because it is immutable and all copies are equal. It takes one int for each level of each path, in addition to {@link #bytes}.
+     * The index is built by the first reader that needs it, so that it does not slow down writes. Several readers may build it
+     * concurrently, which is safe because it is immutable and all copies are equal. It takes one int for each level of each path, in
+     * addition to {@link #bytes}.
      */
     private ChangeIndex index;
 
@@ -64,7 +68,7 @@ final class ChangePage {
         return lastZxid;
     }
 
-    @SuppressWarnings("EnumOrdinal") // The bytes never leave this object.
+    @SuppressWarnings("EnumOrdinal") // The encoding is never persisted or sent.
     void add(Change change) {
         starts[count] = (char) encoded.size();
         index = null;
@@ -74,7 +78,7 @@ final class ChangePage {
         lastZxid = change.zxid();
     }
 
-    @SuppressWarnings("ReferenceEquality") // Lists can be long, and a duplicate entry does no harm.
+    @SuppressWarnings("ReferenceEquality") // Comparing long lists is slow, and a duplicate entry does no harm.
     private int indexOfAcl(List<Acl> acl) {
         if (!acls.isEmpty() && acls.get(acls.size() - 1) == acl) {
             return acls.size() - 1;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The latest changes of the tree, from which a client that reconnects gets the watch events that it has missed. The
- * oldest changes are evicted one page at a time. Pages store the changes as bytes, because as objects they would be
- * most of what each garbage collection copies.
+ * The latest changes of the tree, from which a client that reconnects gets the watch events that it has missed. The oldest changes are
+ * evicted one page at a time. Pages store the changes as bytes, because change objects would make up most of the data that each garbage
+ * collection copies.
  *
  * <p>Guarded by the tree lock.
  */

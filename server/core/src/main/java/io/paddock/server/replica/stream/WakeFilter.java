@@ -19,7 +19,7 @@ public final class WakeFilter {
     /** A batch keeps its requests in memory. A larger batch wakes every loop, so that the memory is freed soon. */
     private static final int LARGE_BATCH_BYTES = 64 << 10;
 
-    /** Checking more changes takes about as long as waking a loop. */
+    /** A batch with more changes than this wakes the loop without a check, because the check would take about as long as the wake-up. */
     private static final int CHANGES_MAX = 32;
 
     private static final int SESSION_FILTER_BITS = 14;
@@ -27,7 +27,10 @@ public final class WakeFilter {
     private final WatchTable<?> watches;
     private final CountingFilter sessions = new CountingFilter(SESSION_FILTER_BITS);
 
-    /** Writing this field publishes the filters of watches and sessions. */
+    /**
+     * True if the loop has any watch. This volatile write also makes the changes to the watch and session filters visible to the replica
+     * thread.
+     */
     private volatile boolean hasWatches;
 
     private volatile boolean awaitsSessions;
@@ -60,7 +63,8 @@ public final class WakeFilter {
     // The replica thread calls this method.
 
     public boolean matches(Applied batch) {
-        boolean mayWatch = hasWatches; // Read first: it makes the filters visible.
+        // Read this volatile field first, so that the loop's changes to the filters are visible.
+        boolean mayWatch = hasWatches;
         long bytes = 0;
         for (Answer answer : batch.answers()) {
             if (answer.origin() instanceof ClientWrite write) {
