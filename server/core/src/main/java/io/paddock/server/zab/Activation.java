@@ -12,7 +12,7 @@ final class Activation {
     /**
      * Activates the members.
      *
-     * @param appointed the leader of the new members
+     * @param appointed the server that leads under the new member list
      * @param asVoter whether the learner joined its leader as a voter
      * @return the next role; null if the learner keeps its role and its leader
      */
@@ -22,16 +22,16 @@ final class Activation {
             Self self,
             boolean asVoter,
             long leaderSid,
-            long link,
+            long connectionId,
             EnsembleEffects effects) {
         self.configuration().activate(members, effects);
         if (appointed == leaderSid && self.voter() == asVoter) {
             return null;
         }
-        String why = appointed == leaderSid
+        String reason = appointed == leaderSid
                 ? "this server has a different role in " + members
                 : "the membership changed, and server " + appointed + " is the new leader";
-        effects.unlink(link, why);
-        return Looking.forAppointed(appointed, why);
+        effects.unlink(connectionId, reason);
+        return Looking.forAppointed(appointed, reason);
     }
 }

@@ -19,9 +19,12 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * The state that a synchronized follower or observer keeps about its leader. It tracks the leader timeout, reports
- * active sessions to the leader, and passes on the leader's responses for clients. An observer may reach the leader
- * only indirectly, through an {@link ObserverMaster}.
+ * The state that a synchronized follower or observer keeps about its leader. It tracks the leader timeout, reports active sessions to the
+ * leader, and passes on the leader's responses for clients. An observer may reach the leader only indirectly, through an
+ * {@link ObserverMaster}. The {@link Master} is the server that this server is connected to.
+ *
+ * <p>Each response to a PING reports the active sessions. A Paddock leader confirms these reports in later PINGs, as long as it has a
+ * quorum ({@link SessionReports}).
  *
  * <p>Owned by the replica thread.
  */
@@ -30,7 +33,7 @@ final class FollowedLeader {
     private final Self self;
     private final History history;
     private final Master master;
-    private final long link;
+    private final long connectionId;
     private long epoch;
     /** The rollover to the next epoch; null unless a rollover is in progress. */
     private LearnerEpochRollover rollover;
@@ -38,36 +41,42 @@ final class FollowedLeader {
     private QuorumPacket nextLeaderInfo;
 
     private final LeaderInfo info;
-    private final LeaderSilence silence;
-    private final ActiveSessions heard = new ActiveSessions();
+    private final LeaderSilence leaderTimeout;
+    private final ActiveSessions activeSessions = new ActiveSessions();
     private final SessionReports reports = new SessionReports();
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
-    /** Updated only on a PING, so that a pause of this server does not count. */
+    /**
+     * True if a report has waited too long for its confirmation. Updated only on a PING, so that a pause of this server does not count as a
+     * delay.
+     */
     private boolean reportsOverdue;
 
     /** When the first PING since the last confirmation arrived; {@link Long#MAX_VALUE} if none has. */
     private long unconfirmedSinceMs = Long.MAX_VALUE;
-    /** Updated on each PING. Differs from {@link #reportsOverdue}: on a slow network, confirmations are overdue but keep arriving. */
+    /**
+     * True if PINGs still arrive, but no longer carry confirmations. Updated on each PING. It differs from {@link #reportsOverdue}, because
+     * on a slow network, confirmations are overdue but keep arriving.
+     */
     private boolean confirmationsStopped;
 
     private ClientSide clients = ClientSide.NOBODY;
     /** The leader's last proposed zxid, as of its last PING. */
     private long lastZxid;
 
-    /** The ensemble's capacity; null until the leader announces it. */
+    /** The ensemble's storage capacity; null until the leader announces it. */
     private Capacity capacity;
 
-    /** This server's capacity as last reported; null before the first report. */
+    /** This server's storage capacity, as last reported to the leader; null before the first report. */
     private Capacity reported;
 
-    FollowedLeader(Self self, Master master, long link, long epoch, LeaderInfo info, long nowMs) {
+    FollowedLeader(Self self, Master master, long connectionId, long epoch, LeaderInfo info, long nowMs) {
         this.self = self;
         this.history = self.history();
         this.master = master;
-        this.link = link;
+        this.connectionId = connectionId;
         this.epoch = epoch;
         this.info = info;
-        this.silence = new LeaderSilence(self, master, link, info, nowMs);
+        this.leaderTimeout = new LeaderSilence(self, master, connectionId, info, nowMs);
     }
 
     Master master() {
@@ -75,7 +84,7 @@ final class FollowedLeader {
     }
 
     long link() {
-        return link;
+        return connectionId;
     }
 
     boolean isOurs() {
@@ -90,9 +99,9 @@ final class FollowedLeader {
         return reportsOverdue;
     }
 
-    /** True if the master is silent, has lost its own quorum or leader, or does not receive this server's packets. */
+    /** True if the master has timed out, has lost its own quorum or leader, or does not receive this server's packets. */
     boolean isCutOff() {
-        return confirmationsStopped || silence.cutOffMs() > 0;
+        return confirmationsStopped || leaderTimeout.cutOffMs() > 0;
     }
 
     Capacity capacity() {
@@ -117,11 +126,11 @@ final class FollowedLeader {
     }
 
     LeaderSilence silence() {
-        return silence;
+        return leaderTimeout;
     }
 
     ActiveSessions heard() {
-        return heard;
+        return activeSessions;
     }
 
     void tell(ClientSide newClients) {
@@ -129,22 +138,24 @@ final class FollowedLeader {
     }
 
     /**
-     * Returns the next role, or null if this server keeps its role. If the quorum does not need this server, this server cannot slow the
-     * leader down. So it disconnects when its disk falls too far behind.
+     * Returns the next role, or null if this server keeps its role. This server disconnects if its disk falls too far behind. It has no
+     * other way to limit its backlog, because the leader does not wait for a server that the quorum does not need.
      */
     Looking onTick(long nowMs, EnsembleEffects effects) {
         if (history.lag().isTooLong()) {
-            String why = history.lag().toString();
-            effects.unlink(link, why);
-            return new Looking(why, true);
+            String reason = history.lag().toString();
+            effects.unlink(connectionId, reason);
+            return new Looking(reason, true);
         }
         reportCapacity(effects);
-        return silence.onTick(nowMs, effects);
+        return leaderTimeout.onTick(nowMs, effects);
     }
 
     private void onCapacity(QuorumPacket packet, EnsembleEffects effects) {
         capacity = CapacityPacket.read(packet);
-        if (self.capacity().get().hasWindow()) { // The leader's window may date from before the synchronization.
+        // The window is the number of bytes that this server's disk can still accept. The leader may know only an
+        // outdated value from before the synchronization.
+        if (self.capacity().get().hasWindow()) {
             reportCapacity(effects);
         }
     }
@@ -152,19 +163,20 @@ final class FollowedLeader {
     private void reportCapacity(EnsembleEffects effects) {
         if (capacity != null && !self.capacity().get().equals(reported)) {
             reported = self.capacity().get();
-            effects.send(link, CapacityPacket.of(reported));
+            effects.send(connectionId, CapacityPacket.of(reported));
         }
     }
 
     void onPing(QuorumPacket ping, long nowMs, EnsembleEffects effects) {
         lastZxid = ping.zxid();
-        effects.send(link, heard.answer(lastZxid));
+        effects.send(connectionId, activeSessions.answer(lastZxid));
         if (info.leadership() != null) {
             confirmation = confirmation.orLater(reports.onConfirmation(ping.data()));
             unconfirmedSinceMs = ping.data() == null ? Math.min(unconfirmedSinceMs, nowMs) : Long.MAX_VALUE;
             confirmationsStopped = nowMs - self.options().confirmationTimeoutMs() >= unconfirmedSinceMs;
             reportsOverdue = reports.hasUnconfirmedBefore(nowMs - self.options().silenceMs());
-            reports.onSent(heard.isEmpty() ? nowMs : SessionReports.NEVER); // An incomplete report proves nothing.
+            // A report that omits some active sessions gets no time, so its confirmation proves nothing.
+            reports.onSent(activeSessions.isEmpty() ? nowMs : SessionReports.NEVER);
         }
     }
 
@@ -183,11 +195,12 @@ final class FollowedLeader {
         long announcedEpoch = Zxid.epoch(packet.zxid());
         boolean isNext = announcedEpoch > epoch && announcedEpoch - epoch <= Learners.EPOCH_LEAP_MAX;
         if (!master.leads() && packet.type() == PacketType.NEW_LEADER && isNext) {
-            // The epoch has already begun and includes all transactions received so far, so no promise is needed.
+            // An observer master announces an epoch that has already begun. That epoch includes all transactions
+            // received so far, so no promise is needed.
             epoch = announcedEpoch;
             history.persistEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, effects);
         } else if (rollover == null && master.leads() && isOurs() && packet.type() == PacketType.LEADER_INFO) {
-            rollover = new LearnerEpochRollover(history, link, packet, effects);
+            rollover = new LearnerEpochRollover(history, connectionId, packet, effects);
         } else if (rollover == null) {
             throw ProtocolViolation.unexpected(packet, "for a server in sync");
         } else if (rollover.isSaid() && nextLeaderInfo == null) {
@@ -209,7 +222,9 @@ final class FollowedLeader {
     private void tryFinishRollover(EnsembleEffects effects) {
         if (rollover.hasBegun()) {
             epoch = rollover.epoch();
-            rollover = nextLeaderInfo == null ? null : new LearnerEpochRollover(history, link, nextLeaderInfo, effects);
+            rollover = nextLeaderInfo == null
+                    ? null
+                    : new LearnerEpochRollover(history, connectionId, nextLeaderInfo, effects);
             nextLeaderInfo = null;
         }
     }
@@ -217,11 +232,11 @@ final class FollowedLeader {
     /** Activates the last proposed member list. Returns the next role, or null if this server keeps its role. */
     Looking onActivated(long appointed, boolean asVoter, EnsembleEffects effects) {
         return Activation.carryOut(
-                self.configuration().lastSeen(), appointed, self, asVoter, master.leader(), link, effects);
+                self.configuration().lastSeen(), appointed, self, asVoter, master.leader(), connectionId, effects);
     }
 
     Looking onTransfer(QuorumPacket packet, EnsembleEffects effects) {
-        return LeaderTransfer.onReceived(packet, self, master, link, effects);
+        return LeaderTransfer.onReceived(packet, self, master, connectionId, effects);
     }
 
     /** Returns the number of the leader's transactions that this server has not committed yet. */

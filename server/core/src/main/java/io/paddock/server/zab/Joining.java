@@ -3,9 +3,12 @@ package io.paddock.server.zab;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
 
-/** The view that {@code FailoverPolicy} has of a role that is joining a leader. The role itself times out only after {@code initLimit}. */
+/**
+ * A role that is joining a leader. {@code FailoverPolicy} uses this interface to abandon the attempt early. The role itself times out only
+ * after {@code initLimit}.
+ */
 public sealed interface Joining permits Discovering, Synchronizing {
-    /** The role is not waiting for the leader. It may be waiting for its own disk. */
+    /** The value of {@link #waitingSinceMs} while the role is not waiting for the leader. It may be waiting for its own disk. */
     long NOT_WAITING = Long.MAX_VALUE;
 
     Master master();
@@ -17,5 +20,5 @@ public sealed interface Joining permits Discovering, Synchronizing {
     boolean leaderMayBeSilent();
 
     /** Closes the connection to the leader, if there is one. */
-    void disconnect(String why, EnsembleEffects effects);
+    void disconnect(String reason, EnsembleEffects effects);
 }

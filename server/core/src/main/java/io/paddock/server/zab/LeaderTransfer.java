@@ -20,10 +20,10 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>The leader stops proposing, and sends a PING to its followers.
- *   <li>It waits until all proposals are committed, the successor has all of them on disk, and the successor and a quorum have answered that PING.
- *       Without the PING, an idle leader could choose a follower that hangs.
- *   <li>It sends TRANSFER to each learner that understands it. These learners and the leader then go straight to discovery with the successor.
- *       Other learners see their connection close, and find the successor in an election.
+ *   <li>It waits until all proposals are committed, the successor has all of them on disk, and the successor and a quorum have responded to
+ *       that PING. Without the PING, an idle leader could choose a follower that hangs.
+ *   <li>It sends TRANSFER to each learner that understands it. These learners and the leader then go straight to discovery with the
+ *       successor. Other learners see their connection close, and find the successor in an election.
  * </ol>
  *
  * <p>Safety does not depend on these rules, because the successor establishes its epoch like any elected leader. The attempt can fail
@@ -33,7 +33,9 @@ import java.util.function.Predicate;
  */
 public final class LeaderTransfer {
 
-    /** Used in place of a server ID to let the leader choose, by {@link SuccessorOrder}, among the followers that have disk space. */
+    /**
+     * A server ID that lets the leader choose the successor. The leader ranks the followers that have disk space by {@link SuccessorOrder}.
+     */
     public static final long ANY = Looking.NOBODY;
 
     /** Writes wait at most this long for a transfer that does not finish. */
@@ -51,7 +53,7 @@ public final class LeaderTransfer {
     private final long preferenceEndMs;
     private final long deadlineMs;
 
-    /** For each link, the number of the PING that was sent at the start. */
+    /** For each learner connection, the sequence number of the PING that was sent when the transfer started. */
     private final TreeMap<Long, Long> pings = new TreeMap<>();
 
     private long successor = ANY;
@@ -82,7 +84,10 @@ public final class LeaderTransfer {
         cause = ", because the disk of server " + self.sid() + " is almost full";
     }
 
-    /** Returns the transfer for a further request: this transfer if it is compatible with the request, or else a new, failed transfer. */
+    /**
+     * Handles another transfer request during this transfer. Returns this transfer if the two are compatible, and otherwise a new transfer
+     * that has already failed.
+     */
     LeaderTransfer join(long other) {
         if (other == ANY || other == requested) {
             return this;
@@ -112,9 +117,9 @@ public final class LeaderTransfer {
         if (failure != null) {
             return null;
         }
-        if (idle && isQuorumWith(this::hasAnswered)) {
+        if (idle && isQuorumWith(this::hasResponded)) {
             for (Learner learner : acceptableSuccessors(nowMs)) {
-                if (hasAnswered(learner) && learner.mark() >= lastZxid) {
+                if (hasResponded(learner) && learner.mark() >= lastZxid) {
                     return handOverTo(learner, lastZxid, effects);
                 }
             }
@@ -126,7 +131,10 @@ public final class LeaderTransfer {
         return null;
     }
 
-    /** Call only if there is no {@link #obstacle}, which guarantees that there is a candidate. */
+    /**
+     * Returns the followers that may become the leader now, best first. Call only if {@link #obstacle} returns null, which guarantees that
+     * there is a candidate.
+     */
     private List<Learner> acceptableSuccessors(long nowMs) {
         List<Learner> ranked = SuccessorOrder.rank(
                 self.sid(), learners.all().stream().filter(this::isCandidate).toList());
@@ -150,13 +158,14 @@ public final class LeaderTransfer {
     }
 
     /** Returns the next role of a learner that has received TRANSFER. */
-    static Looking onReceived(QuorumPacket packet, Self self, Master master, long link, EnsembleEffects effects) {
+    static Looking onReceived(
+            QuorumPacket packet, Self self, Master master, long connectionId, EnsembleEffects effects) {
         long successor = ActivationPacket.leader(packet);
         if (!self.configuration().current().isVoter(successor)) {
             throw new ProtocolViolation("TRANSFER names server " + successor + ", which is not a voter");
         }
         Looking next = nextRole(master.leader(), successor, "");
-        effects.unlink(link, next.why());
+        effects.unlink(connectionId, next.why());
         return next;
     }
 
@@ -208,7 +217,7 @@ public final class LeaderTransfer {
         return learner.understandsTransfer() && learner.phase() == Learner.Phase.SERVING;
     }
 
-    private boolean hasAnswered(Learner learner) {
+    private boolean hasResponded(Learner learner) {
         return understands(learner) && learner.pings().answered() >= pings.getOrDefault(learner.link(), 0L);
     }
 }

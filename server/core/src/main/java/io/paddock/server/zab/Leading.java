@@ -33,8 +33,8 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Set;
 
 /**
- * The role of an established leader (specification, quorum protocol 10.1). It passes each event to its parts, and
- * returns the next role.
+ * The role of an established leader (specification, quorum protocol 10.1). It passes each event to its components, and returns the next
+ * role.
  *
  * <p>{@link Broadcast} proposes and commits. {@link Learners} brings late learners up to date. {@link StepDownChecks} and
  * {@link EpochRollover} decide when the role ends. The leader sends PINGs much more often than the protocol requires, so that Paddock's
@@ -62,8 +62,8 @@ public final class Leading implements EnsembleRole {
     private LeaderTransfer transfer;
 
     /**
-     * The earliest time for the next transfer that a full disk triggers, unless writes are waiting for disk space anyway. So a transfer
-     * that keeps failing delays few writes.
+     * The earliest time at which a full disk may trigger another leadership transfer. Each attempt delays writes, so attempts are spaced
+     * out. The limit does not apply while writes are waiting for disk space anyway.
      */
     private long nextDiskTransferMs;
 
@@ -74,21 +74,22 @@ public final class Leading implements EnsembleRole {
 
     Leading(Self self, long epoch, Learners learners, long nowMs, EnsembleEffects effects) {
         this(self, epoch, Zxid.of(epoch, 0), learners, nowMs);
-        // The quorum that established this leader has agreed to its whole history, including a pending change.
+        // The quorum that established this leader has agreed to its whole history, including a pending membership
+        // change.
         self.configuration().activate(self.configuration().lastSeen(), effects);
         serveSynchronized(nowMs, effects);
     }
 
     private Leading(Self self, long epoch, long lastZxid, Learners learners, long nowMs) {
-        ProposalQuorums agreement = new ProposalQuorums(self, learners);
+        ProposalQuorums proposalQuorums = new ProposalQuorums(self, learners);
         this.self = self;
         this.history = self.history();
         this.learners = learners;
         this.syncs = new SyncRounds(self, learners);
         this.ages = new LeaderAges(self, learners);
-        this.broadcast = new Broadcast(self, learners, agreement, syncs, lastZxid);
+        this.broadcast = new Broadcast(self, learners, proposalQuorums, syncs, lastZxid);
         this.rollover = new EpochRollover(self, learners, broadcast, epoch);
-        this.checks = new StepDownChecks(self, learners, agreement, broadcast, nowMs);
+        this.checks = new StepDownChecks(self, learners, proposalQuorums, broadcast, nowMs);
         this.catchUps = new CatchUpThrottle(self, learners);
         this.capacity = new EnforcedCapacity(learners.capacity(), nowMs);
         this.nextPingMs = nowMs;
@@ -123,8 +124,8 @@ public final class Leading implements EnsembleRole {
      * a connection with too much queued data is closed (hazard H47). Without this limit, a burst of large writes would disconnect all
      * followers.
      *
-     * <p>Proposals must also not run too far ahead of the leader's disk, a quorum's free space, or a voter that is catching up. They also
-     * wait while a quorum with more disk space may still form.
+     * <p>The method also returns false if the leader's disk lags too far behind, if a quorum could run out of disk space, or if writes are
+     * throttled for a voter that is catching up. Writes also wait while a quorum with more disk space may still form.
      */
     public boolean hasRoom() {
         return !history.hasTooMuchOutstanding()
@@ -171,22 +172,22 @@ public final class Leading implements EnsembleRole {
     /**
      * Starts a sync that waits for everything proposed so far.
      *
-     * @param link the connection that gets the SYNC response; {@link SyncRounds#HERE} for a client of this server
+     * @param connectionId the connection that gets the SYNC response; {@link SyncRounds#HERE} for a client of this server
      * @param origin the request's origin for a client of this server; otherwise null
      */
-    public void onSync(long link, WriteRequest.Origin origin, EnsembleEffects effects) {
-        if (link != SyncRounds.HERE) {
+    public void onSync(long connectionId, WriteRequest.Origin origin, EnsembleEffects effects) {
+        if (connectionId != SyncRounds.HERE) {
             syncs.keepOrderAfter(broadcast.lastZxid());
         }
-        syncs.add(link, origin, broadcast.lastZxid(), broadcast.lastZxid(), effects);
+        syncs.add(connectionId, origin, broadcast.lastZxid(), broadcast.lastZxid(), effects);
     }
 
     /** Starts a sync that waits only for the transactions that any client may have seen, and for the session's own requests. */
-    public void onSessionSync(long sessionId, long link, WriteRequest.Origin origin, EnsembleEffects effects) {
-        syncs.add(link, origin, syncs.barrierOf(sessionId), broadcast.lastZxid(), effects);
+    public void onSessionSync(long sessionId, long connectionId, WriteRequest.Origin origin, EnsembleEffects effects) {
+        syncs.add(connectionId, origin, syncs.barrierOf(sessionId), broadcast.lastZxid(), effects);
     }
 
-    /** Called when a client was told that its session has ended. Every later sync waits until the session's end is committed. */
+    /** Called when a client was notified that its session is closed or expired. Every later sync waits until that closing is committed. */
     public void onSessionRefused(long sessionId) {
         syncs.onRefused(sessionId);
     }
@@ -203,26 +204,26 @@ public final class Leading implements EnsembleRole {
     }
 
     @Override
-    public EnsembleRole onLinked(long link, long dialled, long nowMs, EnsembleEffects effects) {
-        if (dialled != INBOUND) {
-            effects.unlink(link, "this server is now the leader");
+    public EnsembleRole onLinked(long connectionId, long targetSid, long nowMs, EnsembleEffects effects) {
+        if (targetSid != INBOUND) {
+            effects.unlink(connectionId, "this server is now the leader");
         } else if (rollover.isInProgress()) {
-            effects.unlink(link, "epoch " + rollover.nextEpoch() + " is about to begin");
+            effects.unlink(connectionId, "epoch " + rollover.nextEpoch() + " is about to begin");
         } else {
-            learners.add(link, nowMs);
+            learners.add(connectionId, nowMs);
         }
         return this;
     }
 
     @Override
-    public EnsembleRole onUnlinked(long link, String why, long nowMs, EnsembleEffects effects) {
-        learners.remove(link);
+    public EnsembleRole onUnlinked(long connectionId, String reason, long nowMs, EnsembleEffects effects) {
+        learners.remove(connectionId);
         return this;
     }
 
     @Override
-    public EnsembleRole onPacket(long link, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
-        Learner learner = learners.of(link);
+    public EnsembleRole onPacket(long connectionId, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
+        Learner learner = learners.of(connectionId);
         if (learner == null) {
             return this;
         }
@@ -284,8 +285,8 @@ public final class Leading implements EnsembleRole {
     }
 
     @Override
-    public EnsembleRole onPartMoved(long link, long nowMs) {
-        learners.heard(link, nowMs);
+    public EnsembleRole onPartMoved(long connectionId, long nowMs) {
+        learners.heard(connectionId, nowMs);
         return this;
     }
 
@@ -356,10 +357,13 @@ public final class Leading implements EnsembleRole {
             serveSynchronized(nowMs, effects);
             ping(nowMs, effects);
         }
-        return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
+        return self.oracle().exists() ? retryWithOracle(nowMs, effects) : this;
     }
 
-    /** Returns null, or a resignation after a long wait, because another voter may have space even if its disk level is no better. */
+    /**
+     * Retries the proposal that is waiting for disk space. Returns a resignation if it has waited too long, and otherwise null. Another
+     * voter may have space for the proposal, even if it reports the same disk level.
+     */
     private Resignation retryProposal(long nowMs, EnsembleEffects effects) {
         onProposed(awaitingSpace, nowMs, effects);
         boolean resigns = awaitingSpace != null
@@ -395,8 +399,11 @@ public final class Leading implements EnsembleRole {
         learners.announceCapacity(capacity.get(), effects);
     }
 
-    /** No event signals that the oracle's decision has changed. So each tick retries the syncs and commits that wait for a lost follower. */
-    private EnsembleRole tryAlone(long nowMs, EnsembleEffects effects) {
+    /**
+     * Retries the syncs and commits that wait for a lost follower, because the oracle may now let this leader continue without it. Called
+     * on each tick, because no event signals that the oracle's decision has changed.
+     */
+    private EnsembleRole retryWithOracle(long nowMs, EnsembleEffects effects) {
         syncs.onPong(effects);
         return broadcast.isIdle() ? this : advance(nowMs, effects);
     }
@@ -436,8 +443,8 @@ public final class Leading implements EnsembleRole {
     }
 
     /** Gives up the leadership although nothing has failed. */
-    public EnsembleRole stepDown(String why, EnsembleEffects effects) {
-        return resign(Resignation.planned(why), effects);
+    public EnsembleRole stepDown(String reason, EnsembleEffects effects) {
+        return resign(Resignation.planned(reason), effects);
     }
 
     private EnsembleRole resign(Resignation resignation, EnsembleEffects effects) {
@@ -446,9 +453,9 @@ public final class Leading implements EnsembleRole {
     }
 
     private EnsembleRole handOver(long successor, EnsembleEffects effects) {
-        String why = "the membership changed, and server " + successor + " is the new leader";
-        learners.dropAll(why, effects);
-        return Looking.forAppointed(successor, why);
+        String reason = "the membership changed, and server " + successor + " is the new leader";
+        learners.dropAll(reason, effects);
+        return Looking.forAppointed(successor, reason);
     }
 
     // Queries
@@ -461,7 +468,10 @@ public final class Leading implements EnsembleRole {
         return history.committed();
     }
 
-    /** Returns the last zxid that any server may have committed. A distant follower can commit before its leader. */
+    /**
+     * Returns the last zxid that any server may have committed. A follower on a high-latency connection can commit before its leader
+     * ({@code LeaderAcks}).
+     */
     public long committedAnywhere() {
         return Math.max(committed(), learners.leaderAcked());
     }
@@ -475,10 +485,13 @@ public final class Leading implements EnsembleRole {
         return ages;
     }
 
-    /** Returns the time in ms since this leader last heard from a quorum that serves clients; {@link Long#MAX_VALUE} if none is connected. */
+    /**
+     * Returns the time in ms since this leader last received packets from a quorum of serving servers; {@link Long#MAX_VALUE} if none is
+     * connected.
+     */
     public long quorumSilentMs(long nowMs) {
-        long heardMs = learners.quorumHeardAtMs(nowMs);
-        return heardMs == SessionReports.NEVER ? Long.MAX_VALUE : nowMs - heardMs;
+        long receivedMs = learners.quorumHeardAtMs(nowMs);
+        return receivedMs == SessionReports.NEVER ? Long.MAX_VALUE : nowMs - receivedMs;
     }
 
     public int waitingSyncs() {
@@ -490,7 +503,7 @@ public final class Leading implements EnsembleRole {
         return quorums.isQuorum(broadcast::isInSync);
     }
 
-    /** Returns the members, which may be about to change. */
+    /** Returns the ensemble's configuration, including any pending membership change. */
     public Configuration configuration() {
         return self.configuration();
     }

@@ -16,12 +16,12 @@ public final class MasterSearch {
     /** An observer tries only followers for this many ticks, because followers must catch up after an election before they accept observers. */
     private static final int FOLLOWERS_ONLY_TICKS = 2;
 
-    /** Long enough for the other followers to synchronize. If they are down, the former leader may be the only master. */
+    /** Long enough for the other followers to synchronize. If they are down, the former leader may be the only observer master. */
     private static final long AVOID_FORMER_LEADER_MS = 500;
 
     private final Self self;
 
-    /** The round-robin position. It carries over to the next search, so that a lost master is tried last. */
+    /** The round-robin position. It carries over to the next search, so that a failed observer master is tried last. */
     private long position;
 
     private int attempts;
@@ -65,7 +65,10 @@ public final class MasterSearch {
         return new Master(followers.get(Math.floorMod(position++, followers.size())), leader);
     }
 
-    /** A leader that was just replaced is probably down or stopping. Connecting to it can take longer than clients are held. */
+    /**
+     * A leader that was just replaced is probably down or stopping. Connecting to it can take so long that this server must close the
+     * client connections that it has kept open.
+     */
     private List<Long> withoutFormerLeader(List<Long> followers, long nowMs) {
         boolean avoid =
                 nowMs - leaderChangedMs <= AVOID_FORMER_LEADER_MS && followers.size() > 1 && preferred != formerLeader;

@@ -16,16 +16,17 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
 /**
- * Serves the observers that connect to this follower instead of the leader (specification, quorum protocol 14). The
- * follower looks like an established leader to them, but makes no decisions:
+ * Serves the observers that connect to this follower instead of the leader (specification, quorum protocol 14). The follower looks like an
+ * established leader to them, but makes no decisions:
  *
  * <ol>
- *   <li>It forwards only the transactions that its leader has committed, in commit order. The leader's responses keep
- *       their positions between those transactions.
- *   <li>It may lag behind an observer that comes from another master. That observer waits until this follower has
- *       caught up, so no observer is rolled back.
- *   <li>It disconnects its observers when it loses its leader. They would otherwise serve a tree that gets no more updates. If it is cut
- *       off but still connected, it disconnects only the observers that would serve sessions beyond their expiry.
+ *   <li>It forwards only the transactions that its leader has committed, in commit order. The leader's responses keep their positions
+ *       between those transactions.
+ *   <li>It may lag behind an observer that comes from another master. That observer waits until this follower has caught up, so no observer
+ *       is rolled back.
+ *   <li>It disconnects its observers when it loses its leader. They would otherwise serve a tree that gets no more updates. If it is still
+ *       connected to its leader but has no contact with a quorum, it disconnects only the observers that cannot close their client
+ *       connections before the sessions expire.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -54,9 +55,9 @@ public final class ObserverMaster {
     }
 
     /** Sends the leader's response to the observer that sent the request, if that observer is still connected. */
-    public void answer(long link, QuorumPacket answer, EnsembleEffects effects) {
-        if (observers.of(link) != null) {
-            effects.send(link, answer);
+    public void answer(long connectionId, QuorumPacket response, EnsembleEffects effects) {
+        if (observers.of(connectionId) != null) {
+            effects.send(connectionId, response);
         }
     }
 
@@ -64,10 +65,10 @@ public final class ObserverMaster {
      * Sends a refused REQUEST back to the observer. Returns false for a ZooKeeper observer, which would wait forever for the request's
      * transaction.
      */
-    public boolean tryGiveBack(long link, QuorumPacket request, EnsembleEffects effects) {
-        boolean understands = observers.of(link).isOurs();
+    public boolean tryGiveBack(long connectionId, QuorumPacket request, EnsembleEffects effects) {
+        boolean understands = observers.of(connectionId).isOurs();
         if (understands) {
-            effects.send(link, request);
+            effects.send(connectionId, request);
         }
         return understands;
     }
@@ -77,20 +78,20 @@ public final class ObserverMaster {
         observers.dropAll("this server lost its leader", effects);
     }
 
-    void onLinked(long link, long nowMs) {
-        observers.add(link, nowMs);
+    void onLinked(long connectionId, long nowMs) {
+        observers.add(connectionId, nowMs);
     }
 
-    void onUnlinked(long link) {
-        observers.remove(link);
+    void onUnlinked(long connectionId) {
+        observers.remove(connectionId);
     }
 
-    void onPartMoved(long link, long nowMs) {
-        observers.heard(link, nowMs);
+    void onPartMoved(long connectionId, long nowMs) {
+        observers.heard(connectionId, nowMs);
     }
 
-    void onPacket(long link, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
-        Learner observer = observers.of(link);
+    void onPacket(long connectionId, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
+        Learner observer = observers.of(connectionId);
         if (observer == null) {
             return;
         }
@@ -139,7 +140,11 @@ public final class ObserverMaster {
         observers.tryServe(observer, nowMs, effects);
     }
 
-    /** @param commit the leader's commit packet for the proposal */
+    /**
+     * Forwards a committed transaction to the observers.
+     *
+     * @param commit the leader's commit packet for the proposal
+     */
     void onCommitted(Proposal proposal, QuorumPacket commit, EnsembleEffects effects) {
         if (observers.all().isEmpty()) {
             return;
