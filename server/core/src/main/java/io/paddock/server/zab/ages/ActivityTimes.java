@@ -48,7 +48,7 @@ public final class ActivityTimes {
         size--;
         int mask = ids.length - 1;
         for (int next = (gap + 1) & mask; times[next] != FREE; next = (next + 1) & mask) {
-            // A search for this entry would stop at the gap.
+            // Move the entry into the gap if a lookup for it would otherwise stop at the gap.
             if (((next - firstSlotOf(ids[next])) & mask) >= ((next - gap) & mask)) {
                 ids[gap] = ids[next];
                 times[gap] = times[next];

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Session ages on the wire, as one or more SESSION_AGES packets. A packet's zxid field carries the leader's session clock. Its data is the
- * kind (int32), followed by any number of pairs of sessionId (int64) and ageMs (int32). All packets but the last have the kind
- * {@value #CONTINUED}.
+ * A message with session ages, which are the times since each session's last activity. It is sent as one or more SESSION_AGES packets. A
+ * packet's zxid field carries the leader's session clock. Its data is the kind (int32), followed by any number of pairs of sessionId
+ * (int64) and ageMs (int32). All packets but the last have the kind {@value #CONTINUED}.
  */
 public record AgeMessage(Kind kind, long clockMs, ActivityTimes times) {
 
@@ -23,7 +23,7 @@ public record AgeMessage(Kind kind, long clockMs, ActivityTimes times) {
         CHANGES(1),
         /** The follower responds with all its ages. */
         REQUEST(2),
-        /** These are all ages that the sender knows. */
+        /** The message has all ages that the sender knows. */
         ALL(3);
 
         private final int code;

@@ -7,8 +7,8 @@ import io.paddock.server.txn.TxnHeader;
 
 /**
  * One voter's record of each session's age, which is the time since the session's last activity. The ages survive a role change, but not a
- * restart. They grow only when a leader's session clock advances, and all times are on that clock. An unknown age counts as 0, so
- * forgetting an age is always safe.
+ * restart. All times are on the leader's session clock, which is the clock for session expiry. So the ages grow only while a leader
+ * advances that clock. An unknown age counts as 0, so forgetting an age is always safe.
  *
  * <p>Owned by the replica thread.
  */
@@ -47,7 +47,10 @@ public final class SessionAges {
         }
     }
 
-    /** The commit of a new session or of a marker confirms activity, and may precede the next heartbeat. */
+    /**
+     * Resets a session's age when a transaction creates the session, or records a reconnect (a {@code SessionMarker}). The commit of either
+     * transaction proves that the client was active, and may come before the next heartbeat updates the age.
+     */
     public void onLogged(TxnHeader txn) {
         if (txn.type() == OpCode.CREATE_SESSION || txn.cxid() == TxnHeader.SESSION_MARKER_CXID) {
             times.remove(txn.sessionId());
@@ -58,7 +61,10 @@ public final class SessionAges {
         times = new ActivityTimes();
     }
 
-    /** Records that these ages include all activity that was confirmed before the given version of the member list was proposed. */
+    /**
+     * Records that these ages are complete for the given version of the member list. They include all activity that a leader had confirmed
+     * before that version was proposed.
+     */
     public void markCompleteFor(long version) {
         membersVersion = version;
     }
