@@ -7,10 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last zxid of each recent epoch in a history, with no epoch omitted. The zxids of an epoch are consecutive, so
- * these ends identify every transaction of those epochs and of the current epoch. The log cannot provide this
- * information: a log written by ZooKeeper 3.9 may lack the end of an epoch, or contain transactions that were never
- * committed (hazard H11).
+ * The last zxid of each recent epoch in a history, with no epoch omitted. The zxids of an epoch are consecutive, so these last zxids
+ * identify every transaction of those epochs and of the current epoch. The log cannot provide this information: a log written by ZooKeeper
+ * 3.9 may lack the end of an epoch, or contain transactions that were never committed (hazard H11).
  *
  * <p>Owned by its {@link RecentTxns}.
  */
@@ -31,7 +30,7 @@ final class EpochEnds {
         }
     }
 
-    /** Returns the last epoch end before the given zxid, or -1. */
+    /** Returns the highest zxid that is the last of its epoch and is lower than the given zxid, or -1. */
     long lastBefore(long zxid) {
         return ends.stream().filter(end -> end < zxid).max(Long::compare).orElse(-1L);
     }
@@ -46,17 +45,17 @@ final class EpochEnds {
     }
 
     /**
-     * Returns the transactions after a learner's last zxid ({@code claim}), up to the later zxid {@code upTo} of this history. The result
-     * is empty unless the learner's history is known to be a prefix of this history.
+     * Returns the transactions that a learner is missing, from after {@code learnerZxid} up to and including {@code upTo}. The result is
+     * empty unless the learner's history is known to be a prefix of this history.
      */
-    List<MissingTxnRange.Span> between(long claim, long upTo) {
-        List<Long> lasts = new ArrayList<>(ends);
-        lasts.removeIf(end -> end < claim || end >= upTo);
-        lasts.add(upTo);
+    List<MissingTxnRange.Span> between(long learnerZxid, long upTo) {
+        List<Long> lastZxids = new ArrayList<>(ends);
+        lastZxids.removeIf(end -> end < learnerZxid || end >= upTo);
+        lastZxids.add(upTo);
         List<MissingTxnRange.Span> spans = new ArrayList<>();
-        if (Zxid.epoch(lasts.get(0)) == Zxid.epoch(claim)) {
-            for (long last : lasts) {
-                long first = Math.max(claim, Zxid.of(Zxid.epoch(last), 0)) + 1;
+        if (Zxid.epoch(lastZxids.get(0)) == Zxid.epoch(learnerZxid)) {
+            for (long last : lastZxids) {
+                long first = Math.max(learnerZxid, Zxid.of(Zxid.epoch(last), 0)) + 1;
                 if (first <= last) {
                     spans.add(new MissingTxnRange.Span(first, last));
                 }

@@ -1,15 +1,15 @@
 package io.paddock.server.zab.history;
 
 /**
- * How far a recovery or a restore must raise the epoch, so that its zxids exceed those of unreachable servers (decision
- * 0023).
+ * Computes how far {@code paddock recover} or a restore must raise the epoch, so that new zxids are higher than any zxid on an unreachable
+ * server (decision 0023).
  */
 public final class EpochMargin {
 
     /** An epoch has 31 bits. This limit leaves some epochs for later elections. */
     public static final long EPOCH_MAX = Integer.MAX_VALUE - (1L << 24);
 
-    /** Far more elections than a server misses while it is a member. */
+    /** The fixed part of the margin. It is far more than the number of elections that a server can miss while it is a member. */
     private static final long ELECTIONS = 4_096;
 
     private static final long AGE_MS_MAX = 10L * 365 * 24 * 3_600_000;
@@ -25,9 +25,9 @@ public final class EpochMargin {
     }
 
     /**
-     * Returns the margin in epochs for data of the given age: about 120 for a minute, 4,600 for a day and 89,000 for a year. A later
-     * recovery from the same data thus gets a higher epoch than an earlier one that has left no trace. The margin grows sublinearly, so
-     * that neither old data nor a wrong clock exhausts the epochs.
+     * Returns the margin in epochs for data of the given age: about 120 for a minute, 4,600 for a day and 89,000 for a year. So if the same
+     * data is recovered twice, the second recovery gets a higher epoch, even if it knows nothing of the first. The margin grows
+     * sublinearly, so that neither old data nor a wrong clock exhausts the epochs.
      */
     public static long forAge(long ageMs) {
         return (long) Math.sqrt((double) Math.max(0, Math.min(ageMs, AGE_MS_MAX))) / 2;

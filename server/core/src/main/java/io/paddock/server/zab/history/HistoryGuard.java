@@ -6,7 +6,8 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.function.LongPredicate;
 
 /**
- * The interface through which the roles and the phases use disaster recovery. After a recovery, two histories of one ensemble may exist.
+ * The checks that disaster recovery adds to elections and leader changes. {@code paddock recover} starts a new history from one server's
+ * data, so two histories of one ensemble may exist afterwards.
  *
  * <p>The default methods do nothing. An ensemble that was never recovered behaves the same way, so every call can be ignored when studying
  * ordinary leader changes. Each {@code objectionTo} method returns a reason to log, or null if there is no objection.
@@ -34,7 +35,7 @@ public interface HistoryGuard {
         return null;
     }
 
-    /** Returns why this server must ignore an election whose winner has that epoch. */
+    /** Returns why this server must ignore an election whose winner has the given epoch. */
     default String objectionToWinner(long epoch) {
         return null;
     }
@@ -44,17 +45,17 @@ public interface HistoryGuard {
         return null;
     }
 
-    /** Returns why this server must not synchronize with any master. */
+    /** Returns why this server must not synchronize with any leader or observer master. */
     default String objectionToJoining() {
         return null;
     }
 
-    /** Returns why this server must not synchronize with the master that has sent this LEADERINFO. */
+    /** Returns why this server must not synchronize with the leader or observer master that has sent this LEADERINFO. */
     default String objectionToMaster(String master, QuorumPacket leaderInfo) {
         return null;
     }
 
-    /** Returns why this server must reject that learner. */
+    /** Returns why this server must reject the given learner. */
     default String objectionToLearner(LearnerInfo learner, long acceptedEpoch) {
         return null;
     }
@@ -69,7 +70,7 @@ public interface HistoryGuard {
     /** Called when this server is about to begin an epoch as the leader. */
     default void onLeading(EnsembleEffects effects) {}
 
-    /** Returns the data of NEWLEADER, which starts with that member list. */
+    /** Returns the data of NEWLEADER, which starts with the given member list. */
     default byte[] announcement(byte[] members) {
         return members;
     }

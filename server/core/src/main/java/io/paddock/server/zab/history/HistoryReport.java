@@ -4,14 +4,15 @@ import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.RecoveryCutoff;
 
 /**
- * What a server reports to an operator about its data, even without a quorum.
+ * A description of a server's data for operators. It is available even without a quorum. A <em>recovery</em> is a run of
+ * {@code paddock recover}.
  *
  * @param end the end of the server's history; its zxid is -1 if the server has no data
  * @param highestEpoch the highest epoch that the server knows
  * @param recoveredEpoch the epoch of the newest recovery that the server knows, or 0
- * @param recoveryStamp see {@link RecoveryId}; 0 unless the server has the data of that recovery
- * @param cutoff null unless the server has the data of a recovery that has not served
- * @param progress null if the server has no recovered data, or runs release 1.2.0 or earlier
+ * @param recoveryStamp the {@link RecoveryId#stamp} of that recovery; 0 unless the server has the data of that recovery
+ * @param cutoff the data loss that the operator has accepted; null unless the server has the data of a recovery that has had no leader yet
+ * @param progress whether the recovery has ended; null if the server has no recovered data, or runs release 1.2.0 or earlier
  */
 public record HistoryReport(
         HistoryEnd end,

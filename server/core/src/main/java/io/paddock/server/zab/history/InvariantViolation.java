@@ -13,8 +13,8 @@ public final class InvariantViolation extends AssertionError {
     private static final long serialVersionUID = 1L;
 
     /** {@code state} is included in the message, as evidence for a bug report. */
-    public InvariantViolation(String what, Object state) {
-        super("Invariant violated: " + what + " (" + state + "). The server stops without making this change."
+    public InvariantViolation(String description, Object state) {
+        super("Invariant violated: " + description + " (" + state + "). The server stops without making this change."
                 + " Restart it, and report this message with its log.");
     }
 }

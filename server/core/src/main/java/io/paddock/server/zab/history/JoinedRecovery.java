@@ -1,11 +1,11 @@
 package io.paddock.server.zab.history;
 
 /**
- * The recovery whose data a server is waiting for. The server persists this record before it adopts that recovery's member list, because
- * its old data could otherwise form a second quorum under the new list (hazard H52).
+ * Records that a server is waiting for the data of a recovery (a run of {@code paddock recover}). The server persists this record before it
+ * adopts that recovery's member list, because its old data could otherwise form a second quorum under the new list (hazard H52).
  *
- * @param isFinal true if an operator has chosen a recovery that had already served. Until a recovery serves, the operator may repeat it
- *     under a new ID.
+ * @param isFinal true if an operator has chosen a recovery that had already had a leader. Until a recovery has had a leader, the operator
+ *     may repeat it under a new ID.
  */
 public record JoinedRecovery(RecoveryId recovery, boolean isFinal) {
 

@@ -5,8 +5,8 @@ package io.paddock.server.zab.history;
  * recovery in use, or a higher one.
  *
  * @param epoch 0 for a history that was never recovered
- * @param stamp the fingerprint of the parent, followed by a random number. The parent is the last recovery under which the survivor's data
- *     was served. Release 1.1.0 neither writes nor reports a stamp, so its stamps are 0.
+ * @param stamp the {@linkplain #fingerprint fingerprint} of the parent recovery, followed by a random number. The parent is the last
+ *     earlier recovery under which the recovered data had a leader. Release 1.1.0 neither writes nor reports a stamp, so its stamps are 0.
  */
 public record RecoveryId(long epoch, long stamp) {
 
@@ -17,7 +17,7 @@ public record RecoveryId(long epoch, long stamp) {
 
     private static final int MASK = (1 << BITS) - 1;
 
-    /** Returns the ID for a recovery of this history, on a server with that current epoch. */
+    /** Returns the ID for a recovery of this history, on a server with the given current epoch. */
     public RecoveryId next(long currentEpoch, long newEpoch, long random) {
         long parent = hasServed(currentEpoch) ? fingerprint() : parent();
         return new RecoveryId(newEpoch, (parent << BITS) | (1 + Math.floorMod(random, MASK)));
@@ -27,7 +27,7 @@ public record RecoveryId(long epoch, long stamp) {
         return epoch > 0;
     }
 
-    /** Returns 0 only for {@link #NONE}. */
+    /** Returns a short hash of this ID. It is 0 only for {@link #NONE}. */
     public int fingerprint() {
         return exists() ? 1 + Math.floorMod(epoch + stamp, MASK) : 0;
     }
@@ -40,14 +40,14 @@ public record RecoveryId(long epoch, long stamp) {
         return epoch == other.epoch && (stamp == other.stamp || stamp == 0 || other.stamp == 0);
     }
 
-    /** Whether the operator made this recovery to replace that history. */
+    /** True if the operator made this recovery to replace the history of the other recovery. */
     public boolean follows(RecoveryId other) {
         return epoch > other.epoch && (!other.exists() || parent() == other.fingerprint());
     }
 
     /**
-     * True if a server with the given current epoch has had a leader since this recovery. Before that, the survivor has the epoch after the
-     * recovery's, and a server with a copy of its snapshot has the recovery's own epoch.
+     * True if a server with the given current epoch has had a leader since this recovery. Before that, the server on which the command ran
+     * has the current epoch {@code epoch + 1}, and a server with a copy of its snapshot has the current epoch {@code epoch}.
      */
     public boolean hasServed(long currentEpoch) {
         return exists() && currentEpoch > epoch + 1;
@@ -60,8 +60,8 @@ public record RecoveryId(long epoch, long stamp) {
 
     /**
      * True if a server with this recovery may adopt the other recovery's data without an operator. A server that has only a copy of the
-     * recovered snapshot loses nothing. The accepted epoch identifies such a server. The current epoch cannot, because after a crash it may
-     * be older than the snapshot that a leader has sent.
+     * recovered snapshot loses nothing. Such a server is recognized by its accepted epoch. The current epoch is not reliable for this,
+     * because after a crash it may be older than a snapshot that a leader has sent.
      */
     public boolean yieldsTo(RecoveryId other, long acceptedEpoch) {
         return other.follows(this) || (other.epoch > epoch && acceptedEpoch == epoch && sharesPastWith(other));

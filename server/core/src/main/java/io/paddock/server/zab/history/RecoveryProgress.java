@@ -3,7 +3,8 @@ package io.paddock.server.zab.history;
 import java.util.List;
 
 /**
- * Shows operators whether a server still checks changes of the voters after a recovery.
+ * The progress of a recovery, for operators. After {@code paddock recover}, a server applies extra checks to changes of the voters, until
+ * the original voters have rejoined.
  *
  * @param usualVoters the voters that must rejoin for the recovery to end; empty if they are unknown, or if the recovery has ended
  */

@@ -14,8 +14,11 @@ public final class TxnFootprint {
     /** The approximate heap per payload byte of multi parts, paths and ACLs, each of which is decoded into several objects. */
     private static final int DECODED_BYTES = 5;
 
-    /** The encoded size of the open ACL and of the fields that may follow it. Decoding these adds nothing, because the open ACL is shared. */
-    private static final int OPEN_END_BYTES = 51;
+    /**
+     * The encoded size of the open ACL (world:anyone), plus the fields that may follow it. These bytes need no extra heap when decoded,
+     * because all transactions share one object for the open ACL.
+     */
+    private static final int OPEN_ACL_TAIL_BYTES = 51;
 
     /** The size of the objects that wrap a payload in a queue. */
     private static final int QUEUED_BYTES = 160;
@@ -47,7 +50,7 @@ public final class TxnFootprint {
         } else if (isCreate(type)) {
             aclFrom = endOfBuffer(payload, endOfBuffer(payload, TxnHeader.BYTES));
         }
-        return bytes + (DECODED_BYTES - 1) * Math.max(0, bytes - aclFrom - OPEN_END_BYTES);
+        return bytes + (DECODED_BYTES - 1) * Math.max(0, bytes - aclFrom - OPEN_ACL_TAIL_BYTES);
     }
 
     /** Returns the total size of the znode data in a multi. The decoded parts refer to that data in the payload, and do not copy it. */
@@ -74,8 +77,10 @@ public final class TxnFootprint {
                 || type == OpCode.CREATE_TTL.code();
     }
 
-    /** Returns the end offset of the path, data or part whose length field starts at {@code at}. */
-    private static long endOfBuffer(ByteBuffer payload, long at) {
-        return at + Integer.BYTES > payload.limit() ? at : at + Integer.BYTES + Math.max(0, payload.getInt((int) at));
+    /** Returns the end offset of the path, data or part whose length field starts at {@code offset}. */
+    private static long endOfBuffer(ByteBuffer payload, long offset) {
+        return offset + Integer.BYTES > payload.limit()
+                ? offset
+                : offset + Integer.BYTES + Math.max(0, payload.getInt((int) offset));
     }
 }
