@@ -20,19 +20,19 @@ public final class Broadcast {
     private final Self self;
     private final History history;
     private final Learners learners;
-    private final ProposalQuorums agreement;
+    private final ProposalQuorums proposalQuorums;
     private final LeaderAcks ownAcks;
     private final SyncRounds syncs;
 
     /** The zxid of the last proposal. It never decreases. */
     private long lastZxid;
 
-    public Broadcast(Self self, Learners learners, ProposalQuorums agreement, SyncRounds syncs, long lastZxid) {
+    public Broadcast(Self self, Learners learners, ProposalQuorums proposalQuorums, SyncRounds syncs, long lastZxid) {
         this.self = self;
         this.history = self.history();
         this.learners = learners;
-        this.agreement = agreement;
-        this.ownAcks = new LeaderAcks(history, learners, agreement);
+        this.proposalQuorums = proposalQuorums;
+        this.ownAcks = new LeaderAcks(history, learners, proposalQuorums);
         this.syncs = syncs;
         this.lastZxid = lastZxid;
     }
@@ -100,17 +100,17 @@ public final class Broadcast {
      * @return the server that leads from now on. If a membership change names another server, nothing after that change is committed.
      */
     public long commit(EnsembleEffects effects) {
-        long agreed = agreement.end(this::mark, this::markOfAny);
+        long agreed = proposalQuorums.end(this::ackedZxid, this::ackedZxidOfAnyLearner);
         while (!isIdle() && history.oldestOutstanding().zxid() <= agreed) {
             Proposal proposal = history.oldestOutstanding();
             syncs.beforeCommit(proposal.zxid(), effects);
             history.commitOldest();
-            if (agreement.isChange(proposal)) {
+            if (proposalQuorums.isChange(proposal)) {
                 long leader = activate(proposal, effects);
                 if (leader != self.sid()) {
                     return leader;
                 }
-                agreed = agreement.end(this::mark, this::markOfAny);
+                agreed = proposalQuorums.end(this::ackedZxid, this::ackedZxidOfAnyLearner);
             } else if (!learners.all().isEmpty()) {
                 announceCommit(proposal, effects);
             }
@@ -126,32 +126,35 @@ public final class Broadcast {
 
     /** Activates the proposed member list, and returns its leader. */
     private long activate(Proposal change, EnsembleEffects effects) {
-        long leader = agreement.leaderOfProposed(this::mark);
+        long leader = proposalQuorums.leaderOfProposed(this::ackedZxid);
         QuorumPacket commit = ActivationPacket.forFollowers(change, leader);
         QuorumPacket inform = ActivationPacket.forObservers(change, leader);
         learners.tell(change.zxid(), commit, inform, effects);
-        agreement.activate(lastZxid, effects);
+        proposalQuorums.activate(lastZxid, effects);
         return leader;
     }
 
-    /** Returns the server that should lead. This is another server if this server has completed a change that removed its own vote. */
+    /**
+     * Returns the server that should lead. This is another server if this server has committed a membership change that removed its own
+     * vote.
+     */
     public long leaderOfCurrentMembers() {
-        return self.quorums().isVoter(self.sid()) ? self.sid() : agreement.leaderOfCurrent(this::mark);
+        return self.quorums().isVoter(self.sid()) ? self.sid() : proposalQuorums.leaderOfCurrent(this::ackedZxid);
     }
 
     /** Whether the voters that are in sync can commit everything that is proposed. */
     boolean hasQuorum() {
-        return agreement.isQuorum(this::isInSync, sid -> markOfAny(sid) > 0);
+        return proposalQuorums.isQuorum(this::isInSync, sid -> ackedZxidOfAnyLearner(sid) > 0);
     }
 
-    /** Whether that server is this leader, or a follower that has caught up. */
+    /** Whether the given server is this leader, or a follower that has caught up. */
     public boolean isInSync(long sid) {
         return sid == self.sid()
                 || learners.follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0);
     }
 
     /** Returns the zxid up to which a voter has everything on disk; 0 if it does not follow. */
-    private long mark(long sid) {
+    private long ackedZxid(long sid) {
         if (sid == self.sid()) {
             return Math.max(history.durable(), 0);
         }
@@ -159,9 +162,9 @@ public final class Broadcast {
         return learner == null ? 0 : learner.mark();
     }
 
-    /** Like {@link #mark}, but also covers an observer, which may have been a voter before a membership change. */
-    private long markOfAny(long sid) {
+    /** Like {@link #ackedZxid}, but also covers an observer, which may have been a voter before a membership change. */
+    private long ackedZxidOfAnyLearner(long sid) {
         Learner learner = learners.anybody(sid);
-        return sid == self.sid() || learner == null ? mark(sid) : learner.mark();
+        return sid == self.sid() || learner == null ? ackedZxid(sid) : learner.mark();
     }
 }

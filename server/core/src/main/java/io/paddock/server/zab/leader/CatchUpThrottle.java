@@ -11,8 +11,9 @@ import java.util.Map;
  * the leader and on the learner, and fails when that heap runs out. If the tree is at its size limit, a steady writer could make every
  * attempt fail.
  *
- * <p>The first attempt is not throttled. After an attempt that failed under heavy writes, the next one allows a quarter of that write rate. An attempt
- * that fails under light writes had another cause, and ends the throttling. The rate has a minimum, so a broken voter cannot stop the ensemble.
+ * <p>The first attempt is not throttled. After an attempt that failed under heavy writes, the next attempt allows a quarter of that write
+ * rate. If an attempt fails under light writes, the failure has another cause, so the throttling stops. The rate has a minimum, so a broken
+ * voter cannot stop the ensemble.
  *
  * <p>Owned by the replica thread.
  */
@@ -54,7 +55,7 @@ public final class CatchUpThrottle {
         }
     }
 
-    /** Returns null unless that voter is synchronizing. */
+    /** Returns the voter's current synchronization attempt, or null if the voter is not synchronizing. */
     private Attempt attemptOf(long sid, long nowMs, EnsembleEffects effects) {
         Attempt attempt = attempts.get(sid);
         if (attempt != null && !isSynchronizing(attempt.learner)) {
@@ -82,7 +83,9 @@ public final class CatchUpThrottle {
             long rate = bytes * 1_000 / Math.max(1, nowMs - attempt.startMs);
             bytesPerSecond.put(learner.sid(), Math.max(BYTES_PER_SECOND_MIN, rate / 4));
         } else if (failed
-                || learner.follower()) { // A wiped voter first synchronizes as an observer, and then once more.
+                // A voter without data synchronizes twice, first as an observer. The throttle stays until the second
+                // attempt.
+                || learner.follower()) {
             bytesPerSecond.remove(learner.sid());
         }
     }

@@ -5,15 +5,15 @@ import io.paddock.server.space.DiskLevel;
 import io.paddock.server.zab.peer.ClientSide;
 
 /**
- * The capacity that a leader enforces and announces (decision 0033). It follows the {@link EnsembleCapacity}, except that a worse disk
- * level is delayed if a leadership transfer or a joining voter could avoid it. Requests wait during the delay, so nothing more is written
- * to the full disk.
+ * The storage capacity that a leader enforces and announces (decision 0033). It normally equals the {@link EnsembleCapacity}. If the
+ * {@link DiskLevel} gets worse, the leader would start to refuse writes. The leader delays that change if a leadership transfer or a
+ * joining voter could avoid it. Requests wait during the delay, so nothing more is written to the full disk.
  *
  * <p>Owned by the replica thread.
  */
 public final class EnforcedCapacity {
 
-    /** Deletes and new sessions wait behind the other requests, so the wait must be short. */
+    /** The longest delay. It must be short, because deletes and new sessions are queued after the waiting requests. */
     private static final long WAIT_MS_MAX = 3_000;
 
     private static final long NEVER = Long.MIN_VALUE;
@@ -48,8 +48,8 @@ public final class EnforcedCapacity {
     }
 
     /**
-     * A client may have been idle for a third of its session timeout when it sends a write, and drops its connection after two thirds. That
-     * leaves one third for both the wait and the write itself.
+     * Returns the longest delay in ms for the current sessions. A client may have been idle for a third of its session timeout when it
+     * sends a write, and drops its connection after two thirds. That leaves one third for both the wait and the write itself.
      */
     private static long waitMs(ClientSide clients) {
         return Math.min(WAIT_MS_MAX, clients.shortestSessionTimeoutMs() / 4);

@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
  *
  * <ul>
  *   <li>Every voter must hold the whole tree, so the smallest tree limit counts. A report stays valid while its server is disconnected.
- *   <li>Only a quorum must write, so the ensemble has the best disk level that both the leader and a connected quorum reach.
+ *   <li>Only a quorum must write, so the ensemble has the best {@link DiskLevel} that both the leader and a connected quorum reach.
  * </ul>
  *
  * <p>A server that reports nothing, such as ZooKeeper, counts as unlimited. Owned by the replica thread.
@@ -24,7 +24,10 @@ public final class EnsembleCapacity {
     private final Learners learners;
     private final Map<Long, Capacity> reports = new HashMap<>();
 
-    /** Whether any report has a window. Every request checks this, so it is cached. */
+    /**
+     * True if any report has a window, which limits the bytes that the server's disk can accept before its next acknowledgement. Every
+     * request checks this, so it is cached.
+     */
     private boolean hasWindows;
 
     EnsembleCapacity(Self self, Learners learners) {
@@ -49,8 +52,8 @@ public final class EnsembleCapacity {
     }
 
     /**
-     * True if another proposal could overrun the disks of every quorum. A follower's report is only as recent as its acknowledgements. If a
-     * required follower ran out of space, no leader would remain to commit the deletes that let it rejoin.
+     * True if the leader must wait, because another proposal could fill a disk in every quorum. A follower's report is only as recent as
+     * its acknowledgements. If a required follower ran out of space, no leader would remain to commit the deletes that let it rejoin.
      *
      * @param enforced the level that the leader currently applies to requests; it may be older than the reports
      */
@@ -59,12 +62,13 @@ public final class EnsembleCapacity {
             return false;
         }
         // If no quorum receives proposals, an oracle may let the leader commit alone.
-        return !self.quorums().isQuorum(sid -> sid == self.sid() || (isSynchronized(sid) && takesMore(sid, enforced)))
+        return !self.quorums()
+                        .isQuorum(sid -> sid == self.sid() || (isSynchronized(sid) && hasSpaceForMore(sid, enforced)))
                 && self.quorums().isQuorum(sid -> sid == self.sid() || learners.isForwardedTo(sid));
     }
 
-    private boolean takesMore(long sid, DiskLevel enforced) {
-        Capacity report = of(sid);
+    private boolean hasSpaceForMore(long sid, DiskLevel enforced) {
+        Capacity report = reportOf(sid);
         return (report.disk() != DiskLevel.DELETES_ONLY || enforced == DiskLevel.DELETES_ONLY)
                 && learners.follower(sid).unacknowledgedBytes() < report.windowBytes();
     }
@@ -73,26 +77,30 @@ public final class EnsembleCapacity {
         Capacity own = self.capacity().get();
         long treeBytes = own.treeBytes();
         for (long voter : self.quorums().voters()) {
-            treeBytes = Math.min(treeBytes, of(voter).treeBytes());
+            treeBytes = Math.min(treeBytes, reportOf(voter).treeBytes());
         }
-        DiskLevel ofQuorum = connectedLevel();
-        return new Capacity(treeBytes, ofQuorum != null && ofQuorum.isWorseThan(own.disk()) ? ofQuorum : own.disk());
+        DiskLevel quorumLevel = connectedLevel();
+        return new Capacity(
+                treeBytes, quorumLevel != null && quorumLevel.isWorseThan(own.disk()) ? quorumLevel : own.disk());
     }
 
     /** True if the ensemble would refuse writes with the given server as its leader, but would accept them with another leader. */
     public boolean wouldRestrictAsLeader(long sid) {
         DiskLevel level = levelOf(sid);
-        DiskLevel ofQuorum = level == DiskLevel.NORMAL ? null : connectedLevel();
-        return ofQuorum != null && level.isWorseThan(ofQuorum);
+        DiskLevel quorumLevel = level == DiskLevel.NORMAL ? null : connectedLevel();
+        return quorumLevel != null && level.isWorseThan(quorumLevel);
     }
 
-    /** The best level of any quorum, if all voters connect. A voter that has not reported to this leader may have space. */
+    /**
+     * Returns the best level that any quorum would have if all voters connected. A voter that has not reported to this leader is assumed to
+     * have space.
+     */
     DiskLevel attainableLevel() {
         DiskLevel level = bestLevel(self.quorums(), sid -> true);
         return level == null ? DiskLevel.DELETES_ONLY : level;
     }
 
-    /** The best level of a synchronized quorum, with or without the leader; null if there is no such quorum. */
+    /** Returns the best level of a synchronized quorum, with or without the leader; null if there is no such quorum. */
     private DiskLevel connectedLevel() {
         return bestLevel(learners.deciders(self.quorums()), this::isSynchronized);
     }
@@ -112,10 +120,10 @@ public final class EnsembleCapacity {
     }
 
     private DiskLevel levelOf(long sid) {
-        return (sid == self.sid() ? self.capacity().get() : of(sid)).disk();
+        return (sid == self.sid() ? self.capacity().get() : reportOf(sid)).disk();
     }
 
-    private Capacity of(long sid) {
+    private Capacity reportOf(long sid) {
         return reports.getOrDefault(sid, Capacity.UNLIMITED);
     }
 }

@@ -50,7 +50,7 @@ public final class EpochRollover {
         return next == null && !hasZxids() && broadcast.isIdle();
     }
 
-    /** Writes wait for the rollover, so it starts with the last commit and not at the next tick. */
+    /** Starts the rollover if the epoch's last transaction is committed. Waiting for the next tick would delay writes. */
     public void onCommitted(long nowMs, EnsembleEffects effects) {
         if (isDue() && NextEpoch.isUnderstoodBy(learners)) {
             next = new NextEpoch(self, learners, nowMs, effects);

@@ -1,9 +1,9 @@
 package io.paddock.server.zab.leader;
 
 /**
- * An upper bound on the zxid of each session's last proposal. Sessions share the slots of a fixed table, so no entry
- * needs to be removed, and a proposal costs one array store. A session that shares a slot with a busy session only
- * waits longer.
+ * An upper bound on the zxid of each session's last proposal. Sessions share the slots of a fixed table, so no entry needs to be removed,
+ * and a proposal costs one array store. A sync uses this bound to wait for its session's own writes. If a session shares a slot with a busy
+ * session, its syncs only wait longer.
  *
  * <p>Owned by the replica thread.
  */
@@ -21,7 +21,7 @@ final class LastProposals {
         zxids[slotOf(sessionId)] = zxid;
     }
 
-    /** Returns a zxid that is at least that of the session's last proposal. May return 0 if the session has had no proposal. */
+    /** Returns an upper bound on the zxid of the session's last proposal. May return 0 if the session has had no proposal. */
     long of(long sessionId) {
         return zxids[slotOf(sessionId)];
     }

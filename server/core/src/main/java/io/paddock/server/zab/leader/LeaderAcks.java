@@ -6,19 +6,19 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * Sends the leader's own acknowledgements to each high-latency follower that forms a quorum with the leader, as any
- * follower does among 3 voters (decision 0030). Such a follower commits an acknowledged transaction once it is on the
- * follower's disk too. This saves the round trip of the ACK and the COMMIT.
+ * Sends the leader's own acknowledgements to followers on high-latency connections (decision 0030). A follower gets them only if it forms a
+ * quorum together with the leader, which is true of any follower in an ensemble of 3 voters. Such a follower commits an acknowledged
+ * transaction once it is on the follower's disk too. This saves the round trip of the ACK and the COMMIT.
  *
  * <ol>
- *   <li>The follower applies the leader's own commit condition: two servers that form a quorum have the transaction on
- *       disk, and neither had promised a later epoch when it learned that its own copy was durable. Every later
- *       leader's quorum includes one of the two.
- *   <li>The leader sends no acknowledgements during a membership change. More servers must agree then, and the change
- *       has its own kind of commit.
- *   <li>A follower may thus respond to a client before the leader has committed. A sync still sees that write, because
- *       it waits for every transaction that the leader has acknowledged. Likewise, a voter that has lost its disk
- *       receives all those transactions, not only the committed ones.
+ *   <li>The follower uses the same commit condition as the leader: two servers that form a quorum have the transaction on disk. Neither
+ *       server had promised a later epoch when it learned that its copy was durable. The quorum of every later leader includes one of the
+ *       two servers.
+ *   <li>The leader sends no acknowledgements during a membership change. More servers must agree then, and the change has its own kind of
+ *       commit.
+ *   <li>A follower may thus respond to a client before the leader has committed. A sync still sees that write, because it waits for every
+ *       transaction that the leader has acknowledged. Likewise, a voter that has lost its disk receives all those transactions, not only
+ *       the committed ones.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -27,27 +27,29 @@ public final class LeaderAcks {
 
     private final History history;
     private final Learners learners;
-    private final ProposalQuorums agreement;
-    private long withheld;
+    private final ProposalQuorums proposalQuorums;
+    private long withheldZxid;
 
-    public LeaderAcks(History history, Learners learners, ProposalQuorums agreement) {
+    public LeaderAcks(History history, Learners learners, ProposalQuorums proposalQuorums) {
         this.history = history;
         this.learners = learners;
-        this.agreement = agreement;
+        this.proposalQuorums = proposalQuorums;
     }
 
     /** Keeps followers from committing the given zxid, or any later one, before this server has committed that zxid. */
     public void withholdUntil(long zxid) {
-        withheld = zxid;
+        withheldZxid = zxid;
     }
 
     public long withheld() {
-        return withheld;
+        return withheldZxid;
     }
 
     /** Sends the leader's acknowledgements. Call after committing every proposal that has a quorum. */
     public void onLogSynced(EnsembleEffects effects) {
-        if (history.committed() < withheld || history.durable() <= history.committed() || agreement.changes()) {
+        if (history.committed() < withheldZxid
+                || history.durable() <= history.committed()
+                || proposalQuorums.changes()) {
             return;
         }
         for (Learner learner : learners.all()) {

@@ -13,17 +13,20 @@ import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
 /**
- * Inherits the ages of sessions from earlier leaders, and sends them to the followers (decision 0049). A session's age never exceeds the
- * time since its last confirmed activity, for these reasons:
+ * Inherits the session ages from earlier leaders, and sends them to the followers (decision 0049). A session's <em>age</em> is the time
+ * since its last activity. With the ages, a new leader continues each session's timeout instead of restarting it.
+ *
+ * <p>Activity is <em>confirmed</em> once a leader knows of it and a quorum has followed that leader afterwards. A session's age never
+ * exceeds the time since its last confirmed activity, for these reasons:
  *
  * <ol>
  *   <li>A response to a heartbeat confirms all earlier activity. So before each heartbeat, the leader sends a follower all activity that
  *       the follower has not seen yet. Commits confirm activity too ({@link SessionAges#onLogged}).
  *   <li>A voter that gets no ages from its leader has discarded its own ages. So for each confirmed activity, there is a quorum in which no
  *       voter has a higher age for that session.
- *   <li>A new leader uses each session's lowest age in a quorum. Until it has a quorum's reports, it counts from its own start, and does
- *       not replace any follower's ages.
- *   <li>Quorums of different member lists need not intersect. So a leader whose ages predate its member list inherits no ages.
+ *   <li>A new leader uses each session's lowest age in a quorum. Until a quorum has reported its ages, the leader measures the ages from
+ *       its own start, and does not replace any follower's ages.
+ *   <li>Quorums of different member lists need not intersect. So a leader inherits no ages if its own ages are older than its member list.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -76,7 +79,9 @@ public final class LeaderAges {
         onActive(sessionId, UNKNOWN);
     }
 
-    /** Handles one packet of a follower's report. Returns true if the next heartbeat has a new, complete report to use. */
+    /**
+     * Handles one packet of a follower's report. Returns true if the report is now complete, and the leader has not inherited the ages yet.
+     */
     public boolean onReport(Learner follower, QuorumPacket packet) {
         AgeMessage message = follower.ages().reader.read(packet);
         if (message == null || hasInherited) {
@@ -92,7 +97,8 @@ public final class LeaderAges {
         AgeMessage update = new AgeMessage(Kind.CHANGES, clockMs, changes);
         changes = new ActivityTimes();
         ages.apply(update);
-        // The oracle is not consulted here, because the other voter may have confirmed activity on its own.
+        // A real quorum is required even with an oracle, because the other voter may have led alone and confirmed
+        // activity.
         if (!hasInherited && self.quorums().isQuorum(this::hasReported)) {
             inherit(clients, clockMs);
         }
@@ -107,7 +113,7 @@ public final class LeaderAges {
         }
     }
 
-    private List<QuorumPacket> packetsFor(Learner follower, AgeMessage update, List<QuorumPacket> ofUpdate) {
+    private List<QuorumPacket> packetsFor(Learner follower, AgeMessage update, List<QuorumPacket> updatePackets) {
         Exchange exchange = follower.ages();
         if (hasInherited && exchange.sent != Sent.ALL) {
             exchange.sent = Sent.ALL;
@@ -116,11 +122,12 @@ public final class LeaderAges {
             exchange.sent = Sent.ACTIVITY;
             return new AgeMessage(Kind.CHANGES, update.clockMs(), ages.activeSince(beganMs)).toPackets();
         } else if (exchange.sent == Sent.ACTIVITY && follower.reports().hasConfirmed()) {
-            // A report can be large, so it waits until the follower's held clients are served again.
+            // The follower's report of its ages can be large. Request it only after the follower has had its first
+            // confirmation, so that it does not delay the clients that waited through the leader change.
             exchange.sent = Sent.REQUEST;
             return new AgeMessage(Kind.REQUEST, update.clockMs(), update.times()).toPackets();
         }
-        return ofUpdate;
+        return updatePackets;
     }
 
     private boolean hasReported(long sid) {

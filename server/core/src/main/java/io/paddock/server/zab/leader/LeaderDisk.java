@@ -7,9 +7,9 @@ import io.paddock.server.zab.peer.ZabOptions;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether a leader must step down because its own disk is stuck or too slow (hazards H32, H47). The leader keeps its role while the
- * followers commit without that disk, and while the other voters could not replace it. Stepping down would then only disconnect its
- * clients.
+ * Decides whether a leader must step down because its own disk is stuck or too slow (hazards H32, H47). The leader keeps its role if the
+ * followers can commit without that disk, or if the other voters could not elect another leader. In both cases, stepping down would only
+ * disconnect its clients.
  *
  * <p>Owned by the replica thread.
  */
@@ -83,10 +83,10 @@ public final class LeaderDisk {
             durableSeen = history.durable();
             progressMs = nowMs;
         }
-        long watchedMs = options.watchedMs(nowMs - lastCheckMs);
+        long elapsedMs = options.watchedMs(nowMs - lastCheckMs);
         lastCheckMs = nowMs;
-        stalledMs = Math.min(stalledMs + watchedMs, nowMs - progressMs);
-        timedMs += watchedMs;
+        stalledMs = Math.min(stalledMs + elapsedMs, nowMs - progressMs);
+        timedMs += elapsedMs;
         long writtenBytes = history.lag().writtenBytes();
         if (history.durable() >= timedZxid || writtenBytes - writtenBeforeBytes >= ENOUGH_BYTES) {
             writtenBeforeBytes = writtenBytes;
@@ -96,8 +96,8 @@ public final class LeaderDisk {
         if (nowMs - Math.max(progressMs, committedMs) > options.syncLimitMs() && othersMayElect.getAsBoolean()) {
             return "the disk wrote nothing for " + (nowMs - progressMs) + " ms";
         }
-        // When the lag holds writes back, all writes wait for this disk. That is tolerated only while it is slightly
-        // slower than the other disks.
+        // If too many committed transactions are queued for this disk (see DiskLag), all new writes wait for it. That
+        // is tolerated only while this disk is slightly slower than the other disks.
         boolean isSlow = stalledMs > Math.max(BATCH_MS_MAX, options.tickMs())
                 || timedMs > Math.max(BACKLOG_MS_MIN, options.syncLimitMs());
         return isSlow && history.lag().holdsWritesBack() ? history.lag().toString() : null;

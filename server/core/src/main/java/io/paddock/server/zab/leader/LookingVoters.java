@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /**
- * Tracks the voters that are still looking for a leader some time after this server's election has ended (hazard H17). They have found
+ * Tracks the voters that are still looking for a leader some time after this server's election has finished (hazard H17). They have found
  * another leader, or could not reach the elected leader in time, so they will not connect. If no quorum remains without them and without
  * the unresponsive voters, the elected leader and its learners should stop waiting. The looking voters may even need those servers to form
  * a quorum.
@@ -21,12 +21,15 @@ public final class LookingVoters {
     /** A voter that is still looking within this time after the election may be about to connect. */
     private static final long LATE_MS = 1_000;
 
-    /** A late voter must send two votes at least this far apart. A single vote may be an old one that was read after a pause of this process. */
+    /**
+     * A voter counts as still looking only after it has sent two late votes at least this far apart. A single vote may be an old one that
+     * was read after a pause of this process.
+     */
     private static final long REPEAT_MS = 200;
 
     private final Quorums quorums;
     private final long electedMs;
-    /** For each voter, when its first late vote arrived. */
+    /** For each voter, the time of its first vote that arrived more than {@link #LATE_MS} after the election. */
     private final TreeMap<Long, Long> firstLateVoteMs = new TreeMap<>();
 
     /**
@@ -63,8 +66,8 @@ public final class LookingVoters {
         absent.remove(sid);
     }
 
-    public void onVote(long sid, boolean forOurLeader, long nowMs) {
-        if (forOurLeader) {
+    public void onVote(long sid, boolean isForElectedLeader, long nowMs) {
+        if (isForElectedLeader) {
             votedForOtherMs.remove(sid);
         } else if (quorums.isVoter(sid)) {
             votedForOtherMs.put(sid, nowMs);
@@ -79,7 +82,7 @@ public final class LookingVoters {
         });
     }
 
-    /** Whether a voter that has been expected since that time should have connected by now. */
+    /** True if a voter that has been expected since {@code sinceMs} should have connected by now. */
     public static boolean isLate(long sinceMs, long nowMs) {
         return nowMs - sinceMs > LATE_MS;
     }
@@ -98,12 +101,12 @@ public final class LookingVoters {
     /**
      * True if no quorum remains without the voters that are looking for another leader or are absent.
      *
-     * @param came matches the voters that have connected, or need not connect. A voter that keeps looking has left again, although its
+     * @param connected matches the voters that have connected, or need not connect. A voter that keeps looking has left again, although its
      *     connection may still appear open.
      */
-    public boolean leaveNoQuorum(LongPredicate came) {
+    public boolean leaveNoQuorum(LongPredicate connected) {
         return !looking.isEmpty()
-                && !quorums.isQuorum(sid -> !looking.contains(sid) && (came.test(sid) || !absent.contains(sid)));
+                && !quorums.isQuorum(sid -> !looking.contains(sid) && (connected.test(sid) || !absent.contains(sid)));
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class NextEpoch {
         /** The leader is persisting its promise. */
         PROMISING,
         /** The leader is waiting for the promises of a quorum. */
-        ASKING,
+        AWAITING_PROMISES,
         /** The leader is persisting the epoch as its current epoch. A quorum may acknowledge the epoch before that finishes. */
         WRITING,
         /** The leader is waiting for a quorum to acknowledge the epoch. */
@@ -49,7 +49,7 @@ public final class NextEpoch {
     private Step step = Step.PROMISING;
     /** The time at which a quorum had first acknowledged the epoch. */
     private long quorumMs = NEVER;
-    /** The learners that have promised the epoch. This set and the next two contain link IDs. */
+    /** The learners that have promised the epoch. This set and the next two identify a learner by its connection ID. */
     private final Set<Long> promised = new TreeSet<>();
 
     private final Set<Long> sentNewLeader = new TreeSet<>();
@@ -85,7 +85,7 @@ public final class NextEpoch {
 
     public void onEpochsPersisted(EnsembleEffects effects) {
         if (step == Step.PROMISING) {
-            step = Step.ASKING;
+            step = Step.AWAITING_PROMISES;
             for (Learner learner : learners.all()) {
                 effects.send(
                         learner.link(),
@@ -102,7 +102,7 @@ public final class NextEpoch {
     public boolean onPacket(Learner learner, QuorumPacket packet, EnsembleEffects effects) {
         if (packet.type() == PacketType.ACK_EPOCH) {
             promised.add(learner.link());
-            if (step == Step.ASKING) {
+            if (step == Step.AWAITING_PROMISES) {
                 tryWrite(effects);
             } else {
                 sendNewLeader(learner.link(), effects);
@@ -117,7 +117,7 @@ public final class NextEpoch {
 
     /** Checks the promises again, because the oracle may now let the leader continue without a missing promise. */
     public void onTick(EnsembleEffects effects) {
-        if (step == Step.ASKING) {
+        if (step == Step.AWAITING_PROMISES) {
             tryWrite(effects);
         }
     }
@@ -126,18 +126,21 @@ public final class NextEpoch {
         if (isQuorumOf(promised)) {
             step = Step.WRITING;
             self.history().persistEpochs(epoch, epoch, effects);
-            promised.stream().filter(link -> learners.of(link) != null).forEach(link -> sendNewLeader(link, effects));
+            promised.stream()
+                    .filter(connectionId -> learners.of(connectionId) != null)
+                    .forEach(connectionId -> sendNewLeader(connectionId, effects));
         }
     }
 
-    private void sendNewLeader(long link, EnsembleEffects effects) {
-        sentNewLeader.add(link);
-        effects.send(link, QuorumPacket.of(PacketType.NEW_LEADER, Zxid.of(epoch, 0)));
+    private void sendNewLeader(long connectionId, EnsembleEffects effects) {
+        sentNewLeader.add(connectionId);
+        effects.send(connectionId, QuorumPacket.of(PacketType.NEW_LEADER, Zxid.of(epoch, 0)));
     }
 
-    private boolean isQuorumOf(Set<Long> links) {
+    private boolean isQuorumOf(Set<Long> connectionIds) {
         return learners.deciders(self.quorums())
-                .isQuorum(sid -> sid == self.sid() || learners.follows(sid, learner -> links.contains(learner.link())));
+                .isQuorum(sid ->
+                        sid == self.sid() || learners.follows(sid, learner -> connectionIds.contains(learner.link())));
     }
 
     public boolean hasBegun(long nowMs) {

@@ -14,18 +14,18 @@ public final class Pings {
     private record Timed(long number, long sentMs) {}
 
     private long sent;
-    private long answered;
+    private long responses;
 
-    /** The unanswered PINGs whose round trip is being measured, oldest first. */
+    /** The PINGs without a response whose round trip is being measured, oldest first. */
     private final ArrayDeque<Timed> timed = new ArrayDeque<>();
-    /** The send time of the latest measured PING that has been answered. */
+    /** The send time of the latest measured PING that has got a response. */
     private long followedAtMs = SessionReports.NEVER;
 
     private int samples;
 
     /**
-     * True once a PING was answered within the same millisecond. One such PING is enough, because load can delay other responses but does
-     * not change the network's latency.
+     * True once a PING has got its response within the same millisecond. One such PING is enough, because load can delay other responses
+     * but does not change the network's latency.
      */
     private boolean isLowLatency;
 
@@ -35,14 +35,14 @@ public final class Pings {
 
     /** Starts measuring the round trip of the PING that has just been sent. */
     public void timeLast(long nowMs) {
-        if (sent > answered) {
+        if (sent > responses) {
             timed.add(new Timed(sent, nowMs));
         }
     }
 
     public void onAnswered(long nowMs) {
-        answered++;
-        if (!timed.isEmpty() && timed.peek().number() == answered) {
+        responses++;
+        if (!timed.isEmpty() && timed.peek().number() == responses) {
             followedAtMs = timed.remove().sentMs();
             isLowLatency |= nowMs == followedAtMs;
             samples = Math.min(samples + 1, SAMPLES_MIN);
@@ -59,7 +59,7 @@ public final class Pings {
     }
 
     public long answered() {
-        return answered;
+        return responses;
     }
 
     /** True if the latency is so high that saving a round trip is worth an extra packet. No guarantee depends on this estimate. */

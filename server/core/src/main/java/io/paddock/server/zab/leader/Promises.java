@@ -8,25 +8,31 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Collects the responses to a new leader's epoch, and enforces the rule for a lost disk (hazard H19): if a voter that every quorum needs
- * has the current epoch 0, discovery needs the promises of all voters.
+ * Collects the responses to a new leader's epoch during discovery. A <em>promise</em> is a follower's ACKEPOCH, after which it follows no
+ * leader of an earlier epoch.
+ *
+ * <p>This class also enforces the rule for a lost disk (hazard H19). Suppose that every quorum needs a certain voter, and that this voter
+ * has the current epoch 0. Discovery then needs the promises of all voters, for these reasons:
  *
  * <ol>
- *   <li>No leader can restore such a voter first, so it takes part although it may have forgotten what it acknowledged and promised.
+ *   <li>No leader can be established without that voter, so no leader can restore its data first. It must take part, although it may have
+ *       forgotten what it acknowledged and promised.
  *   <li>Two quorums may share only that voter. So any other voter may have the last copy of a committed transaction, or the latest epoch.
- *   <li>An ACKEPOCH describes the sender's own disk, after its promise. A vote may be old or second-hand, so it proves nothing.
+ *   <li>An ACKEPOCH describes the sender's own disk, after its promise. A vote may be outdated or relayed from another server, so it proves
+ *       nothing.
  *   <li>The voter's epoch stays 0 until it has a leader's whole history. So the rule survives every restart.
  *   <li>A promise from before the loss may have been superseded by an epoch that was recorded only on the lost disk. So a voter without
  *       data counts only if this leader knew of the voter before it chose its epoch. Every promise was then made after the loss.
  * </ol>
  *
- * <p>A leader whose log has lost its end (hazard H42) loses no committed transaction that another voter has:
+ * <p>A leader may also have lost the end of its own log (hazard H42). A committed transaction still survives if another voter has it, for
+ * these reasons:
  *
  * <ol>
- *   <li>The leader needs the promises of a quorum without itself, or of all voters with data. So one of those voters reports each such
+ *   <li>The leader needs the promises of a quorum without itself, or of all voters with data. So at least one of those voters has the
  *       transaction.
- *   <li>None of those voters is ahead in the order of votes. The leader's complete log would have passed that test too, so the complete log
- *       contained the transaction.
+ *   <li>None of those voters is ahead of the leader in the usual vote comparison. So none was ahead of the leader's complete log either,
+ *       and that log contained the transaction.
  *   <li>None of those voters has a later last zxid. The remaining log is a prefix that reaches the transaction's zxid, so it still contains
  *       the transaction.
  * </ol>
@@ -38,7 +44,7 @@ public final class Promises {
     /** What the election knows about the other voters. */
     public interface Election {
         /**
-         * True if discovery may proceed without the voter. This is the only exception to the lost-disk rule: a first installation may start
+         * True if discovery may proceed without the voter. This is the only exception to the lost-disk rule: a new ensemble may start
          * before all of its voters exist.
          */
         boolean mayStartWithout(long voter, long nowMs);
@@ -59,7 +65,7 @@ public final class Promises {
     private final TreeSet<Long> empty = new TreeSet<>();
 
     /** The connections whose learner had identified itself when the epoch was chosen. */
-    private final TreeSet<Long> earlyLinks = new TreeSet<>();
+    private final TreeSet<Long> earlyConnections = new TreeSet<>();
 
     /** The voters that had reported having no data when the epoch was chosen. */
     private final TreeSet<Long> earlyWithoutData = new TreeSet<>();
@@ -70,25 +76,25 @@ public final class Promises {
     public Promises(Self self, Election election) {
         this.self = self;
         this.election = election;
-        note(self.sid(), self.history().currentEpoch());
+        recordChecked(self.sid(), self.history().currentEpoch());
     }
 
     public void onEpochChosen(Learners learners) {
         learners.all().stream()
                 .filter(learner -> learner.phase() != Learner.Phase.UNIDENTIFIED)
-                .forEach(learner -> earlyLinks.add(learner.link()));
+                .forEach(learner -> earlyConnections.add(learner.link()));
         self.quorums().voters().stream().filter(election::hasReportedNoData).forEach(earlyWithoutData::add);
     }
 
     public boolean cameBeforeEpoch(Learner learner) {
-        return earlyLinks.contains(learner.link());
+        return earlyConnections.contains(learner.link());
     }
 
     /** Records the ACKEPOCH of a learner that is not ahead of this leader. */
     public void onResponse(Learner learner, long currentEpoch) {
         boolean hasNoData = !learner.follower() && learner.claim() == -1;
         if (learner.counts() || (hasNoData && (cameBeforeEpoch(learner) || earlyWithoutData.contains(learner.sid())))) {
-            note(learner.sid(), currentEpoch);
+            recordChecked(learner.sid(), currentEpoch);
         } else {
             onRefused(learner.sid());
         }
@@ -97,7 +103,7 @@ public final class Promises {
         }
     }
 
-    private void note(long sid, long currentEpoch) {
+    private void recordChecked(long sid, long currentEpoch) {
         checked.add(sid);
         refused.remove(sid);
         if (currentEpoch <= 0) {
@@ -126,7 +132,10 @@ public final class Promises {
         return List.copyOf(refused);
     }
 
-    /** Whether that server may count in a quorum. A candidate with a shortened log counts again once it enters its epoch. */
+    /**
+     * True if the given server may count toward a quorum. This leader does not count itself while it is a candidate with a shortened log.
+     * It counts again once it enters its new epoch.
+     */
     public boolean mayCount(long sid) {
         return sid != self.sid() || self.history().disclosure() != Disclosure.AS_CANDIDATE;
     }
@@ -164,9 +173,10 @@ public final class Promises {
     }
 
     /**
-     * True if a leader must step down for this ACKEPOCH from a connection that was opened after the epoch was chosen. The learner may have
-     * forgotten its promise to a later leader, and would give this leader a quorum again. The epoch -1 hides the learner's current epoch,
-     * so in that case the learner's zxid decides.
+     * True if an established leader must step down because of this ACKEPOCH, which arrived on a connection that was opened after the epoch
+     * was chosen. That is the case if the learner is empty and every quorum needs it. Such a learner may have forgotten its promise to a
+     * later leader, and would give this leader a quorum again. If the ACKEPOCH has the epoch -1, the learner's current epoch is unknown,
+     * and its zxid shows whether it is empty.
      */
     public static boolean needsNewDiscovery(Learner learner, long currentEpoch, Quorums deciders) {
         boolean isEmpty = currentEpoch == 0 || (currentEpoch == -1 && learner.claim() == 0);

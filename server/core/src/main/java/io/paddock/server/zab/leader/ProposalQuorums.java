@@ -14,14 +14,12 @@ import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Decides which quorums must acknowledge a leader's proposals, including during a membership change (specification,
- * quorum protocol 15).
+ * Decides which quorums must acknowledge a leader's proposals, including during a membership change (specification, quorum protocol 15).
  *
- * <p>A transaction that is proposed after a change, but before the change is activated, needs a quorum of both the old
- * and the new members. This holds even if the acknowledgements arrive after the activation. So every transaction that
- * the new members commit on their own was proposed to servers that had persisted the new membership. A server that is a
- * voter only in a proposed membership therefore never needs to lead, however recent its history is
- * ({@code Establishing}).
+ * <p>A transaction that is proposed after a change, but before the change is activated, needs a quorum of both the old and the new members.
+ * This holds even if the acknowledgements arrive after the activation. So the new members commit a transaction on their own only if it was
+ * proposed after the servers had persisted the new membership. As a result, a server that is a voter only in a proposed membership never
+ * needs to lead, even if it has the newest history ({@code Establishing}).
  *
  * <p>Owned by the replica thread.
  */
@@ -34,12 +32,12 @@ public final class ProposalQuorums {
     private final Oracle oracle;
 
     /**
-     * The joint quorums of the old and the new members of the last change. The proposals after that change, up to {@link #bothEnd}, need
-     * both.
+     * The joint quorums of the old and the new members of the last change. The proposals after that change, up to {@link #lastJointZxid}, need a
+     * quorum of both member lists.
      */
-    private Quorums both;
+    private Quorums jointQuorums;
 
-    private long bothEnd = Long.MIN_VALUE;
+    private long lastJointZxid = Long.MIN_VALUE;
 
     public ProposalQuorums(Self self, Learners learners) {
         this.learners = learners;
@@ -47,39 +45,39 @@ public final class ProposalQuorums {
         this.self = self.sid();
         this.members = self.configuration();
         this.history = self.history();
-        this.both = members.quorums();
+        this.jointQuorums = members.quorums();
     }
 
     /**
      * Returns the highest zxid that the required quorums have acknowledged.
      *
-     * @param mark returns the zxid up to which a voter has everything on disk; 0 for a voter that does not follow
-     * @param markOfAny like {@code mark}, but also covers an observer, which may have been a voter before the change
+     * @param ackedZxid returns the zxid up to which a voter has everything on disk; 0 for a voter that does not follow
+     * @param ackedZxidOfAnyLearner like {@code ackedZxid}, but also covers an observer, which may have been a voter before the change
      */
-    public long end(LongUnaryOperator mark, LongUnaryOperator markOfAny) {
-        long byDeciders = learners.deciders(members.quorums()).quorumFloor(mark);
-        long end = members.changes() ? Math.max(byDeciders, beforeChange(mark)) : byDeciders;
-        if (!waitsForBoth()) {
+    public long end(LongUnaryOperator ackedZxid, LongUnaryOperator ackedZxidOfAnyLearner) {
+        long quorumZxid = learners.deciders(members.quorums()).quorumFloor(ackedZxid);
+        long end = members.changes() ? Math.max(quorumZxid, beforeChange(ackedZxid)) : quorumZxid;
+        if (!needsJointQuorums()) {
             return end;
         }
-        long byBoth = learners.deciders(both).quorumFloor(markOfAny);
-        return byBoth < bothEnd ? Math.min(end, byBoth) : end;
+        long jointZxid = learners.deciders(jointQuorums).quorumFloor(ackedZxidOfAnyLearner);
+        return jointZxid < lastJointZxid ? Math.min(end, jointZxid) : end;
     }
 
     /** Returns the highest acknowledged zxid before the pending change. Those proposals need only a quorum of the current members. */
-    private long beforeChange(LongUnaryOperator mark) {
+    private long beforeChange(LongUnaryOperator ackedZxid) {
         return Math.min(
-                learners.deciders(members.current()).quorumFloor(mark),
+                learners.deciders(members.current()).quorumFloor(ackedZxid),
                 members.lastSeen().version() - 1);
     }
 
     /** True if a membership change affects any outstanding proposal. */
     boolean changes() {
-        return members.changes() || waitsForBoth();
+        return members.changes() || needsJointQuorums();
     }
 
-    private boolean waitsForBoth() {
-        return history.committed() < bothEnd;
+    private boolean needsJointQuorums() {
+        return history.committed() < lastJointZxid;
     }
 
     /**
@@ -89,7 +87,8 @@ public final class ProposalQuorums {
      */
     public boolean isQuorum(LongPredicate present, LongPredicate presentOrObserving) {
         return oracle.deciders(members.quorums(), present).isQuorum(present)
-                && (!waitsForBoth() || oracle.deciders(both, present).isQuorum(presentOrObserving));
+                && (!needsJointQuorums()
+                        || oracle.deciders(jointQuorums, present).isQuorum(presentOrObserving));
     }
 
     public boolean isChange(Proposal proposal) {
@@ -98,8 +97,8 @@ public final class ProposalQuorums {
 
     /** Activates the proposed member list. */
     public void activate(long lastProposed, EnsembleEffects effects) {
-        both = members.quorums();
-        bothEnd = lastProposed;
+        jointQuorums = members.quorums();
+        lastJointZxid = lastProposed;
         members.activate(members.lastSeen(), effects);
     }
 
@@ -107,16 +106,16 @@ public final class ProposalQuorums {
      * Returns the leader of the proposed members. This server remains the leader if it is still a voter and keeps its addresses. Otherwise
      * the voter that has acknowledged the most becomes the leader, because outstanding proposals that it lacks may be lost.
      */
-    public long leaderOfProposed(LongUnaryOperator mark) {
-        return leaderOf(members.lastSeen(), members.current().peer(self), mark);
+    public long leaderOfProposed(LongUnaryOperator ackedZxid) {
+        return leaderOf(members.lastSeen(), members.current().peer(self), ackedZxid);
     }
 
     /** Returns the leader of the current members, for the case that this server is no longer one of their voters. */
-    public long leaderOfCurrent(LongUnaryOperator mark) {
-        return leaderOf(members.current(), null, mark);
+    public long leaderOfCurrent(LongUnaryOperator ackedZxid) {
+        return leaderOf(members.current(), null, ackedZxid);
     }
 
-    private long leaderOf(Ensemble ensemble, Peer oldEntry, LongUnaryOperator mark) {
+    private long leaderOf(Ensemble ensemble, Peer oldEntry, LongUnaryOperator ackedZxid) {
         Peer newEntry = ensemble.peer(self);
         if (newEntry != null
                 && newEntry.voter()
@@ -124,8 +123,8 @@ public final class ProposalQuorums {
             return self;
         }
         return ensemble.voters().stream()
-                .filter(voter -> voter != self && mark.applyAsLong(voter) > 0)
-                .max(Comparator.comparingLong(mark::applyAsLong))
+                .filter(voter -> voter != self && ackedZxid.applyAsLong(voter) > 0)
+                .max(Comparator.comparingLong(ackedZxid::applyAsLong))
                 .orElse(self);
     }
 }

@@ -10,8 +10,9 @@ import io.paddock.server.zab.peer.ZabOptions;
  *
  * <p>Followers may leave a Paddock leader long before {@code syncLimit} ({@code FailoverPolicy}). About one session timeout later, their
  * new leader expires the session of a client that is still pinging the old leader. The old leader and its learners must stop serving the
- * session before that, or two clients could hold the same lock. If the leader confirms activity reports, each server enforces this deadline
- * for each connection (G4, G6). The leader then keeps its role until {@code syncLimit}, so a short network outage causes no election.
+ * session before that, or two clients could hold the same lock. If the leader confirms the learners' reports of active sessions
+ * ({@link SessionReports}), each server enforces this deadline for each client connection (guarantees G4 and G6). The leader then keeps its
+ * role until {@code syncLimit}, so a short network outage causes no election.
  *
  * <p>Otherwise the leader steps down after the followers' timeout plus half of the shortest session timeout. A client has the other half to
  * reconnect to another server. ZooKeeper followers stay until {@code syncLimit}, so they count as responsive.
@@ -24,10 +25,10 @@ public final class QuorumTimeout {
 
     private final Self self;
     private final Learners learners;
-    private final ProposalQuorums agreement;
+    private final ProposalQuorums proposalQuorums;
     private long lastCheckMs;
 
-    /** How long this leader has been running since its quorum may have left it. */
+    /** The time since the followers may have timed out and left this leader. Pauses of this process are excluded. */
     private long overdueMs;
 
     /** The limit for {@link #overdueMs}. It is cached, because computing it scans all sessions. */
@@ -35,27 +36,27 @@ public final class QuorumTimeout {
 
     private boolean cutOff;
 
-    public QuorumTimeout(Self self, Learners learners, ProposalQuorums agreement, long nowMs) {
+    public QuorumTimeout(Self self, Learners learners, ProposalQuorums proposalQuorums, long nowMs) {
         this.self = self;
         this.learners = learners;
-        this.agreement = agreement;
+        this.proposalQuorums = proposalQuorums;
         this.lastCheckMs = nowMs;
     }
 
     /**
-     * Returns true if the timeout has expired, and in that case disconnects the silent followers. An oracle may let the leader continue
-     * without them.
+     * Returns true if the timeout has expired, and in that case disconnects the unresponsive followers. An oracle may let the leader
+     * continue without them.
      */
     public boolean tryDropSilent(long nowMs, ClientSide clients, EnsembleEffects effects) {
         ZabOptions options = self.options();
-        long watchedMs = options.watchedMs(nowMs - lastCheckMs);
+        long elapsedMs = options.watchedMs(nowMs - lastCheckMs);
         for (Learner learner : learners.all()) {
-            learner.awaited(watchedMs, lastCheckMs, nowMs);
+            learner.awaited(elapsedMs, lastCheckMs, nowMs);
         }
         lastCheckMs = nowMs;
         boolean wasCutOff = cutOff;
-        cutOff = !isQuorumHeard();
-        overdueMs = cutOff && wasCutOff ? overdueMs + watchedMs : 0;
+        cutOff = !isQuorumResponsive();
+        overdueMs = cutOff && wasCutOff ? overdueMs + elapsedMs : 0;
         if (!cutOff || !mayOthersElect()) {
             limitMs = UNKNOWN;
             return false;
@@ -81,17 +82,19 @@ public final class QuorumTimeout {
         return learners.leadership() != null && learners.all().stream().noneMatch(Learner::servesWithoutDeadlines);
     }
 
-    private boolean isQuorumHeard() {
-        return agreement.isQuorum(
-                sid -> sid == self.sid() || isHeard(learners.follower(sid)),
-                sid -> sid == self.sid() || isHeard(learners.anybody(sid)));
+    private boolean isQuorumResponsive() {
+        return proposalQuorums.isQuorum(
+                sid -> sid == self.sid() || isResponsive(learners.follower(sid)),
+                sid -> sid == self.sid() || isResponsive(learners.anybody(sid)));
     }
 
-    private boolean isHeard(Learner learner) {
+    private boolean isResponsive(Learner learner) {
         return learner != null && learner.silentMs() < self.options().silenceMs();
     }
 
     private boolean mayOthersElect() {
-        return self.oracle().exists() || agreement.changes() || self.quorums().isQuorum(sid -> sid != self.sid());
+        return self.oracle().exists()
+                || proposalQuorums.changes()
+                || self.quorums().isQuorum(sid -> sid != self.sid());
     }
 }

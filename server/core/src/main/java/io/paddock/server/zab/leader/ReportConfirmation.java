@@ -7,8 +7,8 @@ import java.util.SortedSet;
  * Describes which session activity a leader has {@linkplain SessionReports confirmed}. Immutable.
  *
  * @param beforeMs the activity that this server recorded before this time is confirmed
- * @param expiring the exceptions: sessions whose expiry the leader has proposed but not yet applied. Their activity may have arrived too
- *     late.
+ * @param expiring the sessions that are excluded from the confirmation, because the leader has proposed their expiry but not yet applied
+ *     it. Their activity may have reached the leader too late.
  */
 public record ReportConfirmation(long beforeMs, SortedSet<Long> expiring) {
 

@@ -9,12 +9,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The unconfirmed responses to PINGs on one connection. Each response reports the active sessions. Both ends count the
- * responses, so a leader confirms them by their number, and the two clocks are never compared.
+ * Tracks the unconfirmed session reports on one connection between a leader and a learner. A <em>report</em> is the list of active sessions
+ * in a learner's response to a PING. Both servers count the reports, so the leader can confirm them by sending a count, and the two
+ * servers' clocks are never compared.
  *
- * <p>A report is <em>confirmed</em> if the leader received it and still had a quorum afterwards. No leader can then
- * expire a reported session within its timeout, unless the expiry is already proposed
- * ({@link ReportConfirmation#expiring}). Owned by the replica thread.
+ * <p>A report is <em>confirmed</em> if the leader received it and still had a quorum afterwards. No leader can then expire a reported
+ * session within its timeout, unless the expiry is already proposed ({@link ReportConfirmation#expiring}). Owned by the replica thread.
  */
 public final class SessionReports {
 
@@ -22,8 +22,8 @@ public final class SessionReports {
     public static final long NEVER = Long.MIN_VALUE;
 
     /**
-     * The maximum number of expiring sessions in a PING, which keeps it within 64 KB. During a mass expiry, about half as many are
-     * outstanding.
+     * The maximum number of expiring sessions in a PING, which keeps it within 64 KB. During a mass expiry, about half this many expiries
+     * are in flight at a time.
      */
     static final int EXPIRING_MAX = 8_000;
 
@@ -62,18 +62,18 @@ public final class SessionReports {
 
     /**
      * Called on the receiver of the reports. Returns the data of a PING that confirms further reports, or null if there are none. The PING
-     * lists the expiring sessions. If that is not possible, a report that names an expiring session is not confirmed until the expiry is
-     * committed, and neither are later reports.
+     * also lists the expiring sessions, unless the list is too long or the sender does not support it. Without the list, confirmation stops
+     * at the first report that names an expiring session, until the expiry is committed.
      *
      * @param understandsExpiring whether the sender of the reports reads the list
      */
     byte[] confirm(ReportConfirmation confirmation, boolean understandsExpiring) {
         Set<Long> expiring = confirmation.expiring();
-        boolean lists = understandsExpiring && expiring.size() <= EXPIRING_MAX;
+        boolean includesExpiring = understandsExpiring && expiring.size() <= EXPIRING_MAX;
         long before = confirmed;
         while (!unconfirmed.isEmpty()
                 && unconfirmed.peek().ms < confirmation.beforeMs()
-                && (lists || !unconfirmed.peek().namesAny(expiring))) {
+                && (includesExpiring || !unconfirmed.peek().namesAny(expiring))) {
             unconfirmed.remove();
             confirmed++;
         }
@@ -81,7 +81,7 @@ public final class SessionReports {
             return null;
         }
         WireOutput out = new WireOutput(Long.BYTES).int64(confirmed);
-        if (lists && !expiring.isEmpty()) {
+        if (includesExpiring && !expiring.isEmpty()) {
             out.int32(expiring.size());
             expiring.forEach(out::int64);
         }

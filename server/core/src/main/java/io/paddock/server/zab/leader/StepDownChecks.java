@@ -10,11 +10,11 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import java.util.TreeMap;
 
 /**
- * Decides when an established leader must step down. It must when:
+ * Decides when an established leader must step down. The leader steps down if:
  *
  * <ol>
- *   <li>its own disk holds up the ensemble ({@link LeaderDisk});
- *   <li>it has not heard from a quorum for too long ({@link QuorumTimeout});
+ *   <li>its own disk slows down or blocks the ensemble ({@link LeaderDisk});
+ *   <li>it has received no heartbeats from a quorum for too long ({@link QuorumTimeout});
  *   <li>no quorum has responded and acknowledged for a tick (hazard H30);
  *   <li>it has no quorum, and the voters that it needs are looking for another leader, for example after a long pause of this leader;
  *   <li>a voter has promised a later epoch.
@@ -29,27 +29,28 @@ public final class StepDownChecks {
     private final Self self;
     private final Learners learners;
     private final Broadcast broadcast;
-    private final QuorumTimeout silence;
+    private final QuorumTimeout quorumTimeout;
     private final LeaderDisk disk;
 
     /** The voters that are looking for a leader, with the time of their latest vote. */
     private final TreeMap<Long, Long> lookingVoters = new TreeMap<>();
 
-    /** Each voter's latest vote. The history in a vote is at least as recent as the voter's own. */
+    /** Each voter's latest vote. A vote names a history that is at least as recent as the voter's own history. */
     private final TreeMap<Long, HistoryEnd> votes = new TreeMap<>();
 
     /** When each voter last voted. */
     private final TreeMap<Long, Long> lastVotesMs = new TreeMap<>();
 
     private long noQuorumSinceMs = NEVER;
-    /** How long the quorum had been silent when its connections closed. */
+    /** How long this leader had already received nothing from a quorum when the connections to that quorum closed. */
     private long silentBeforeMs;
 
-    public StepDownChecks(Self self, Learners learners, ProposalQuorums agreement, Broadcast broadcast, long nowMs) {
+    public StepDownChecks(
+            Self self, Learners learners, ProposalQuorums proposalQuorums, Broadcast broadcast, long nowMs) {
         this.self = self;
         this.learners = learners;
         this.broadcast = broadcast;
-        this.silence = new QuorumTimeout(self, learners, agreement, nowMs);
+        this.quorumTimeout = new QuorumTimeout(self, learners, proposalQuorums, nowMs);
         this.disk = new LeaderDisk(self, nowMs);
     }
 
@@ -64,7 +65,7 @@ public final class StepDownChecks {
 
     /** See {@code EnsembleRole.cutOffMs}. */
     public long cutOffMs() {
-        return silence.cutOffMs();
+        return quorumTimeout.cutOffMs();
     }
 
     public void onVote(long sid, HistoryEnd vote, long nowMs) {
@@ -78,13 +79,13 @@ public final class StepDownChecks {
     /** Disconnects the learners that no longer respond. Returns null unless the leader must step down. */
     public Resignation onTick(long nowMs, ClientSide clients, EnsembleEffects effects) {
         boolean hasOracle = self.oracle().decidesAmong(self.configuration().current());
-        String diskTrouble =
+        String diskProblem =
                 disk.onTick(nowMs, () -> hasOracle || self.quorums().isQuorum(sid -> isRunning(sid, nowMs)));
-        if (diskTrouble != null) {
-            return Resignation.failure(diskTrouble);
+        if (diskProblem != null) {
+            return Resignation.failure(diskProblem);
         }
         learners.dropIdle(nowMs, true, effects);
-        boolean cutOff = silence.tryDropSilent(nowMs, clients, effects);
+        boolean cutOff = quorumTimeout.tryDropSilent(nowMs, clients, effects);
         for (long voter : lookingVoters.keySet()) {
             // A dead connection may never report that it has closed.
             Learner follower = learners.follower(voter);
@@ -98,7 +99,7 @@ public final class StepDownChecks {
                     .values()
                     .removeIf(votedMs -> nowMs - votedMs >= self.options().pingMs());
             noQuorumSinceMs = NEVER;
-            silentBeforeMs = silence.cutOffMs();
+            silentBeforeMs = quorumTimeout.cutOffMs();
             return null;
         }
         if (cutOff) {
@@ -108,7 +109,7 @@ public final class StepDownChecks {
         if (noQuorumSinceMs == NEVER) {
             noQuorumSinceMs = nowMs;
         }
-        if (!self.quorums().isQuorum(sid -> !looksElsewhere(sid)) || blocksElection()) {
+        if (!self.quorums().isQuorum(sid -> !isLookingForOtherLeader(sid)) || blocksElection()) {
             return Resignation.planned("voters " + lookingVoters.keySet() + " are looking for another leader");
         }
         if (silentBeforeMs + nowMs - noQuorumSinceMs >= self.options().tickMs()) {
@@ -118,13 +119,13 @@ public final class StepDownChecks {
     }
 
     /**
-     * A looking voter joins only a leader that a quorum follows. The voter may need this server and its remaining followers to elect a new
-     * leader.
+     * True if this leader has no quorum and may keep a looking voter from electing a leader. A looking voter joins only a leader that a
+     * quorum follows, so the voter may need this server and its remaining followers to elect a new leader.
      */
     private boolean blocksElection() {
         return !self.quorums().isQuorum(sid -> sid == self.sid() || learners.follower(sid) != null)
                 && lookingVoters.entrySet().stream()
-                        .anyMatch(vote -> looksElsewhere(vote.getKey()) && vote.getValue() > noQuorumSinceMs);
+                        .anyMatch(vote -> isLookingForOtherLeader(vote.getKey()) && vote.getValue() > noQuorumSinceMs);
     }
 
     /** Whether another voter is connected, or has voted so recently that it may be trying to connect. */
@@ -134,7 +135,7 @@ public final class StepDownChecks {
                 || (votedMs != null && nowMs - votedMs < self.options().syncLimitMs());
     }
 
-    private boolean looksElsewhere(long sid) {
+    private boolean isLookingForOtherLeader(long sid) {
         return lookingVoters.containsKey(sid) && learners.follower(sid) == null;
     }
 
@@ -158,8 +159,9 @@ public final class StepDownChecks {
     }
 
     /**
-     * No voter of this ensemble is ahead of its leader. A voter that is ahead belongs to another ensemble, and its data would replace this
-     * ensemble's data in the next election. A voter whose vote is still unknown is rejected too, and connects again.
+     * Rejects a voter whose history is ahead of this leader's history. That is impossible within one ensemble. So such a voter belongs to
+     * another ensemble, and its data would replace this ensemble's data in the next election. A voter whose vote is still unknown is
+     * rejected too, and connects again.
      */
     private void requireNotAhead(Learner voter, long epoch, EnsembleEffects effects) {
         HistoryEnd vote = votes.get(voter.sid());

@@ -9,10 +9,10 @@ import java.util.List;
  * <p>The leader cannot know the order of the restart, but nearly all tools follow the server ids, upward or downward.
  *
  * <ul>
- *   <li>A leader with the highest or the lowest id is the first or the last to restart. In both cases the other end is the best choice: that
- *       server is the last to restart, or has restarted already.
- *   <li>Any other leader stops after some of its followers have restarted. The follower that connected last is one of those. This also holds
- *       for a restart in any other order.
+ *   <li>A leader with the highest or the lowest id is the first or the last to restart. In both cases the server at the other end of the id
+ *       range is the best choice: that server is the last to restart, or has restarted already.
+ *   <li>Any other leader stops after some of its followers have restarted. The follower that connected last has restarted already, so it is
+ *       the best choice. This also holds for a restart in any other order.
  * </ul>
  *
  * <p>So a restart in the order of the ids causes at most two transfers.
