@@ -27,8 +27,8 @@ public final class ActiveSessions {
     private final Map<Long, Integer> timeoutsMs = new LinkedHashMap<>();
 
     /**
-     * The timeouts of sessions that reconnected with a different timeout than the logged one. A ZooKeeper leader adopts any timeout that is
-     * reported.
+     * The timeouts of sessions that reconnected with a different timeout than the one they were created with. The new timeout must be
+     * reported, because a ZooKeeper leader adopts any timeout that is reported.
      */
     private final Map<Long, Integer> renegotiatedMs = new HashMap<>();
 
@@ -74,8 +74,8 @@ public final class ActiveSessions {
         List<Touch> touches = new ArrayList<>(Math.min(timeoutsMs.size(), TOUCHES_MAX));
         Iterator<Map.Entry<Long, Integer>> oldest = timeoutsMs.entrySet().iterator();
         while (oldest.hasNext() && touches.size() < TOUCHES_MAX) {
-            Map.Entry<Long, Integer> heard = oldest.next();
-            touches.add(new Touch(heard.getKey(), heard.getValue()));
+            Map.Entry<Long, Integer> entry = oldest.next();
+            touches.add(new Touch(entry.getKey(), entry.getValue()));
             oldest.remove();
         }
         return QuorumPacket.of(PacketType.PING, zxid, Touch.toBytes(touches));

@@ -7,20 +7,21 @@ import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * Updates a follower's session ages from its leader, and reports them when the leader asks. An instance belongs to one connection.
+ * Updates a follower's {@link SessionAges} (the time since each session's last activity) from its leader, and reports them on the leader's
+ * request. An instance belongs to one connection.
  *
  * <p>Owned by the replica thread.
  */
 public final class FollowerAges {
     private final Self self;
-    private final long link;
+    private final long connectionId;
     private final AgeMessage.Reader reader = new AgeMessage.Reader();
     private boolean hasClock;
     private boolean hasAll;
 
-    public FollowerAges(Self self, long link) {
+    public FollowerAges(Self self, long connectionId) {
         this.self = self;
-        this.link = link;
+        this.connectionId = connectionId;
     }
 
     public void onPacket(QuorumPacket packet, EnsembleEffects effects) {
@@ -39,7 +40,7 @@ public final class FollowerAges {
             ages.markCompleteFor(self.configuration().lastSeen().version());
         }
         if (message.kind() == AgeMessage.Kind.REQUEST) {
-            ages.all().toPackets().forEach(part -> effects.send(link, part));
+            ages.all().toPackets().forEach(part -> effects.send(connectionId, part));
         }
     }
 }

@@ -10,8 +10,8 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * A learner's side of the move to the next epoch under the same leader ({@code NextEpoch}). Owned by the replica
- * thread.
+ * The learner's side of a zxid rollover, in which the same leader starts the next epoch without an election. {@code NextEpoch} is the
+ * leader's side. Owned by the replica thread.
  */
 public final class LearnerEpochRollover {
 
@@ -23,24 +23,24 @@ public final class LearnerEpochRollover {
     }
 
     private final History history;
-    private final long link;
+    private final long connectionId;
     private final long epoch;
     private Step step = Step.PROMISING;
     private boolean begun;
 
     /** @param leaderInfo the leader's LEADERINFO packet */
-    public LearnerEpochRollover(History history, long link, QuorumPacket leaderInfo, EnsembleEffects effects) {
+    public LearnerEpochRollover(History history, long connectionId, QuorumPacket leaderInfo, EnsembleEffects effects) {
         this.history = history;
-        this.link = link;
+        this.connectionId = connectionId;
         this.epoch = Zxid.epoch(leaderInfo.zxid());
         checkOffer(leaderInfo, history.acceptedEpoch());
         history.persistEpochs(epoch, history.currentEpoch(), effects);
     }
 
-    /** Throws a {@link ProtocolViolation} unless the packet offers an epoch that can follow the promised one. */
+    /** Throws a {@link ProtocolViolation} unless the packet offers a valid successor to the epoch that this server has promised. */
     public static void checkOffer(QuorumPacket leaderInfo, long promised) {
-        long leap = Zxid.epoch(leaderInfo.zxid()) - promised;
-        if (leaderInfo.type() != PacketType.LEADER_INFO || leap <= 0 || leap > Learners.EPOCH_LEAP_MAX) {
+        long increase = Zxid.epoch(leaderInfo.zxid()) - promised;
+        if (leaderInfo.type() != PacketType.LEADER_INFO || increase <= 0 || increase > Learners.EPOCH_LEAP_MAX) {
             throw ProtocolViolation.unexpected(leaderInfo, "for a server that has promised epoch " + promised);
         }
     }
@@ -72,10 +72,10 @@ public final class LearnerEpochRollover {
             byte[] current = new WireOutput(Integer.BYTES)
                     .int32((int) history.currentEpoch())
                     .toByteArray();
-            effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, history.end(), current));
+            effects.send(connectionId, QuorumPacket.of(PacketType.ACK_EPOCH, history.end(), current));
         } else if (step == Step.WRITING) {
             step = Step.WRITTEN;
-            effects.send(link, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
+            effects.send(connectionId, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
         }
     }
 
