@@ -16,7 +16,7 @@ public interface ClientSide {
     ClientSide NOBODY = new ClientSide() {};
 
     /** Called when a learner forwards a client request or reports its active sessions: REQUEST, REVALIDATE or PING. */
-    default void onRequested(long link, QuorumPacket packet) {}
+    default void onRequested(long connectionId, QuorumPacket packet) {}
 
     /** Called on a learner with the leader's response: SYNC or REVALIDATE. An observer master may also return a refused REQUEST. */
     default void onAnswered(QuorumPacket packet) {}
@@ -40,8 +40,8 @@ public interface ClientSide {
     }
 
     /**
-     * Called once the leader knows when each session was last active. The leader keeps the ages of only those sessions that are passed to
-     * the function.
+     * Called once the leader knows when each session was last active. The implementation calls {@code lastActiveMs} for each open session,
+     * and the leader forgets the times of all other sessions.
      */
     default void inheritAges(LongUnaryOperator lastActiveMs) {}
 

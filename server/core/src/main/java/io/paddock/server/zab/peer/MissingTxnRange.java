@@ -4,8 +4,8 @@ import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
 
 /**
- * The transactions that a learner is missing, when its history is a prefix of this server's history and ends before the
- * transactions that are kept in memory. All of them are committed. Immutable.
+ * The committed transactions that a learner is missing. Used if the learner's history is a prefix of this server's history, but is too old
+ * to be completed from memory. Immutable.
  *
  * @param logged the older transactions, which this server has written to disk; at least one span, oldest first
  * @param newer the remaining transactions, which follow the last span

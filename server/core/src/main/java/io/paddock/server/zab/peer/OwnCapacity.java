@@ -6,7 +6,10 @@ import io.paddock.server.space.LogLimit;
 /** This server's storage capacity, which its roles report to the leader. Owned by the replica thread. */
 public final class OwnCapacity {
 
-    /** A window of this size or more counts as unlimited, because such a disk needs no protection. */
+    /**
+     * The window is the number of bytes that the disk can accept before the next acknowledgement. A window of this size or more counts as
+     * unlimited, because such a disk is in no danger of filling up.
+     */
     private static final long WINDOW_BYTES_MAX = 128 << 20;
 
     private Capacity capacity = Capacity.UNLIMITED;
@@ -21,8 +24,8 @@ public final class OwnCapacity {
     }
 
     /**
-     * Sets how much the disk can take before the next acknowledgement. Rounds down to a power of two, so that few measurements cause a
-     * report.
+     * Sets the number of bytes that the disk can accept before the next acknowledgement. The value is rounded down to a power of two, so
+     * that it rarely changes and rarely needs to be reported to the leader.
      */
     public void setWindow(long bytes) {
         long windowBytes = bytes < WINDOW_BYTES_MAX ? Long.highestOneBit(bytes) : Capacity.NO_LIMIT;
