@@ -5,8 +5,8 @@ import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 
 /**
- * The commit of a membership change. Its data names the new leader (int64). For an observer the transaction follows (specification, quorum
- * protocol 7.2).
+ * Encodes and decodes the packets that commit a membership change. The data starts with the ID of the new leader (int64). In the packet for
+ * an observer, the transaction follows that ID (specification, quorum protocol 7.2).
  */
 public final class ActivationPacket {
 

@@ -5,8 +5,9 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.space.Capacity;
 
 /**
- * The CAPACITY packet. A leader sends the ensemble's capacity to each serving learner whose {@link LearnerInfo} included a capacity. A
- * learner sends its own capacity only after it has received this packet. So ZooKeeper and older releases never receive the packet.
+ * The CAPACITY packet. A leader sends the ensemble's storage capacity to each serving learner whose {@link LearnerInfo} included a
+ * capacity. A learner sends its own capacity only after it has received this packet. So ZooKeeper and older releases never receive the
+ * packet.
  */
 public final class CapacityPacket {
 

@@ -5,7 +5,7 @@ import io.paddock.common.Zxid;
 /**
  * The end of the history that a server reports, ordered as in elections (specification, quorum protocol 5.5).
  *
- * @param epoch the newest epoch whose initial history the server has
+ * @param epoch the server's current epoch, which is the last epoch in which it completed a synchronization
  * @param zxid the zxid of the server's newest transaction
  */
 public record HistoryEnd(long epoch, long zxid) {

@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The member lists under which a recovered history may have had its latest commits. A server keeps them in its data directory. A leader appends them to
- * the list in NEWLEADER as comments, which ZooKeeper and earlier releases skip.
+ * The member lists that may have committed the latest transactions after a recovery (a run of {@code paddock recover}). A new leader needs
+ * followers from each of these lists; see {@code VoterGuard}. A server keeps the lists in its data directory. A leader appends them to its
+ * own member list in NEWLEADER as comments, which ZooKeeper and earlier releases skip.
  *
- * @param recovery the fingerprint of the recovery. The lists do not apply to any other history, such as one that an operator has restored.
+ * @param recovery a hash that identifies the recovery ({@code RecoveryId.fingerprint}). The lists do not apply to any other history, such
+ *     as one that an operator has restored.
  * @param lists the member lists, with the leader's own list last. The other lists are present only until that leader is known to be
  *     established. Empty once the recovery has ended.
  * @param usual the list from before the first {@code paddock recover}, or null if it is unknown. Release 1.2.0 ignores and drops it.
- * @param cutoff null unless {@code paddock recover} has made this record. It matters only until the recovery has a leader.
+ * @param cutoff the data loss that the operator has accepted; null unless {@code paddock recover} has written this record. It matters only
+ *     until the recovery has a leader.
  */
 public record RecordedVoters(int recovery, List<Ensemble> lists, Ensemble usual, RecoveryCutoff cutoff) {
 
