@@ -31,15 +31,6 @@
       <groupId>io.paddock</groupId>
       <artifactId>paddock-test-support</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.paddock</groupId>
-      <artifactId>paddock-testing</artifactId>
-    </dependency>
-    <!-- Its server inside a test, beside ours. -->
-    <dependency>
-      <groupId>org.apache.curator</groupId>
-      <artifactId>curator-test</artifactId>
-    </dependency>
     <!-- Curator's recipes and service discovery, beside ours. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
@@ -87,7 +78,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- java -cp 'src-test/benchmarks/target/paddock-benchmarks-<version>.jar:src-test/benchmarks/target/lib/*' ... -->
+      <!-- The script "run" puts target/lib on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

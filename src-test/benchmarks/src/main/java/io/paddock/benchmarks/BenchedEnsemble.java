@@ -20,17 +20,8 @@ public final class BenchedEnsemble implements AutoCloseable {
 
     /** Not started. */
     public BenchedEnsemble(Contender contender, Options options) throws IOException {
-        this(contender, options, options.lineMs() > 0);
-    }
-
-    /** The same, with lines that can fail also where they need not be long. */
-    static BenchedEnsemble withLines(Contender contender, Options options) throws IOException {
-        return new BenchedEnsemble(contender, options, true);
-    }
-
-    private BenchedEnsemble(Contender contender, Options options, boolean byLines) throws IOException {
         lines = new HighLatencyNetwork(Duration.ofNanos(Math.round(options.lineMs() * 1e6)));
-        addMembers(contender, options, MEMBERS, byLines ? lines : Network.LOOPBACK);
+        addMembers(contender, options, MEMBERS, options.lineMs() > 0 ? lines : Network.LOOPBACK);
     }
 
     /** Not started. Each voter runs in its namespace. The caller closes the namespaces. */

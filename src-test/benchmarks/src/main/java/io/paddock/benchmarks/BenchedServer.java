@@ -1,7 +1,5 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.floor.EchoServer;
-import io.paddock.benchmarks.floor.Replication;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -59,7 +57,6 @@ public final class BenchedServer implements AutoCloseable {
     private final Options options;
     private final Map<String, String> config = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
-    private final List<String> properties = new ArrayList<>();
     private final int port;
     private final Thread reaper = new Thread(this::end, "benchmark-reaper");
     private Network network = Network.LOOPBACK;
@@ -84,22 +81,6 @@ public final class BenchedServer implements AutoCloseable {
         config.put("clientPortAddress", "127.0.0.1");
         config.put("admin.enableServer", "false");
         Files.createDirectories(dataDirectory());
-        if (contender == Contender.POLICY) {
-            config.put(
-                    "accessPolicyFile",
-                    Files.writeString(directory.resolve("access.policy"), policy())
-                            .toString());
-        }
-    }
-
-    /** The load matches half of the grants, under two identities. The grant on the root lets every workload run, and shortens no lookup. */
-    private static String policy() {
-        StringBuilder text = new StringBuilder("mode enforce\nnetwork 127.0.0.0/8\ngrant / ip:127.0.0.0/8 cdrwa\n");
-        for (int i = 0; i < 999; i++) {
-            String address = i < 500 ? "127.0.0.1" : "10.0." + i / 256 + "." + i % 256;
-            text.append("grant " + new Paths(1, 1).folder(i) + " ip:" + address + " cdrwa\n");
-        }
-        return text + "end\n";
     }
 
     void becomeMember(int number) throws IOException {
@@ -124,12 +105,6 @@ public final class BenchedServer implements AutoCloseable {
     /** A line of {@code zoo.cfg}. */
     public BenchedServer config(String key, String value) {
         config.put(key, value);
-        return this;
-    }
-
-    /** A system property. */
-    BenchedServer property(String key, String value) {
-        properties.add("-D" + key + "=" + value);
         return this;
     }
 
@@ -179,15 +154,13 @@ public final class BenchedServer implements AutoCloseable {
         if (contender == Contender.OTHER) {
             jvm.addAll(options.otherJvm());
         }
-        jvm.addAll(properties);
         jvm.add("-Xlog:gc:file=" + directory.resolve("gc.log"));
-        if (contender == Contender.APACHE || contender.isFloor()) {
+        if (contender == Contender.APACHE) {
             jvm.add("-Dlogback.configurationFile=" + logging); // Paddock's script finds the shipped one.
         }
         ProcessBuilder builder = switch (contender) {
             case APACHE -> apache(jvm, file);
-            case PADDOCK, OTHER, POLICY -> paddock(jvm, file);
-            case ECHO, FORCING, LOGGING, STORING, APPLYING -> echo(jvm);
+            case PADDOCK, OTHER -> paddock(jvm, file);
         };
         builder.command().addAll(0, List.of(network.command(sid)));
         SlowDisk.give(builder, options);
@@ -209,17 +182,6 @@ public final class BenchedServer implements AutoCloseable {
         command.add(Installation.apache().classPathArgument());
         command.add(Installation.SERVER_CLASS);
         command.add(config.toString());
-        return new ProcessBuilder(command);
-    }
-
-    private ProcessBuilder echo(List<String> jvm) {
-        List<String> command = new ArrayList<>(jvm);
-        command.add(0, options.javaHome().resolve("bin/java").toString());
-        command.addAll(List.of("-cp", Floors.classPath(), EchoServer.class.getName(), Integer.toString(port)));
-        command.addAll(List.of(contender.name(), dataDirectory().toString()));
-        if (config.containsKey("server.1")) {
-            command.addAll(List.of(Integer.toString(sid), config.get("server.1").split(":", -1)[1]));
-        }
         return new ProcessBuilder(command);
     }
 
@@ -257,11 +219,6 @@ public final class BenchedServer implements AutoCloseable {
         }
     }
 
-    /** Apache's process may stay when its threads have ended by that. */
-    boolean ranOutOfMemory() throws IOException {
-        return Files.readString(directory.resolve("server.out")).contains("java.lang.OutOfMemoryError");
-    }
-
     /** CPU time of the process so far. */
     long cpuNanos() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
@@ -276,9 +233,6 @@ public final class BenchedServer implements AutoCloseable {
     }
 
     boolean leads() throws IOException {
-        if (contender.isFloor()) {
-            return sid == Replication.LEADER;
-        }
         return word("srvr").contains("Mode: leader");
     }
 
@@ -293,21 +247,6 @@ public final class BenchedServer implements AutoCloseable {
             socket.setSoTimeout((int) timeout.toMillis());
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        }
-    }
-
-    /** How many lines that answer has, which may be too long to be kept. */
-    long linesOfWord(String word) throws IOException {
-        try (Socket socket = new Socket(host(), port)) {
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            byte[] some = new byte[64 << 10];
-            long lines = 0;
-            for (int length = 0; length >= 0; length = socket.getInputStream().read(some)) {
-                for (int at = 0; at < length; at++) {
-                    lines += some[at] == '\n' ? 1 : 0;
-                }
-            }
-            return lines;
         }
     }
 

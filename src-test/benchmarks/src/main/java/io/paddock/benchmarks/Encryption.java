@@ -58,12 +58,6 @@ final class Encryption {
         return port;
     }
 
-    /** Has a member of an ensemble encrypt what it says to the others. */
-    void configureMember(BenchedServer member) {
-        member.config("sslQuorum", "true");
-        server.forEach((key, value) -> member.config(key.replace("ssl.", "ssl.quorum."), value));
-    }
-
     TlsContext client() {
         return client;
     }

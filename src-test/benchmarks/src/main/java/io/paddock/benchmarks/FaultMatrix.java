@@ -37,6 +37,9 @@ public final class FaultMatrix {
 
             Exit code 1: Paddock has a material loss that no guarantee explains. Exit code 2: a run is missing.""";
 
+    /** The command with which the entry point runs {@link FaultWaves}. */
+    public static final String WAVES_COMMAND = "fault-waves";
+
     private static final Duration LIMIT = Duration.ofDays(1);
 
     /** What the command line asks for. The products have their names, and that of {@link Contender#OTHER} is its directory. */
@@ -135,16 +138,18 @@ public final class FaultMatrix {
 
     private FaultMatrix() {}
 
-    public static void main(String[] args) throws InterruptedException {
+    /** Starts the child process through the {@code main} method of {@code entryPoint}. */
+    public static void run(String[] args, Class<?> entryPoint) throws InterruptedException {
         try {
-            System.exit(run(List.of(args)));
+            System.exit(measureAndReport(List.of(args), entryPoint));
         } catch (IOException e) {
             System.err.println("The fault matrix cannot run: " + e);
             System.exit(2);
         }
     }
 
-    private static int run(List<String> arguments) throws IOException, InterruptedException {
+    private static int measureAndReport(List<String> arguments, Class<?> entryPoint)
+            throws IOException, InterruptedException {
         if (arguments.contains("--help")) {
             System.out.println(USAGE);
             return 0;
@@ -164,7 +169,7 @@ public final class FaultMatrix {
             return 2;
         }
         if (!plan.reportOnly() && !plan.table().missingRuns().isEmpty()) {
-            measure(plan, logs, arguments);
+            measure(plan, logs, arguments, entryPoint);
         }
         FaultTable table = plan.table();
         System.out.print(table.markdown());
@@ -176,7 +181,8 @@ public final class FaultMatrix {
     }
 
     /** A run that fails leaves no result, and the table reports it as missing. */
-    private static void measure(Plan plan, Path logs, List<String> arguments) throws IOException, InterruptedException {
+    private static void measure(Plan plan, Path logs, List<String> arguments, Class<?> entryPoint)
+            throws IOException, InterruptedException {
         Namespaces namespaces = Namespaces.tried();
         if (!namespaces.areAllowed()) {
             throw new IOException(namespaces.obstacle() + "\nRun as root, or allow user namespaces.");
@@ -189,9 +195,9 @@ public final class FaultMatrix {
         for (Contender product : plan.products().keySet()) {
             FaultJvms.createArchive(product, data);
         }
-        String[] all = Stream.concat(Stream.of(logs.toString(), data.toString()), arguments.stream())
+        String[] all = Stream.concat(Stream.of(WAVES_COMMAND, logs.toString(), data.toString()), arguments.stream())
                 .toArray(String[]::new);
-        namespaces.run(FaultWaves.class, LIMIT.toSeconds(), all);
+        namespaces.run(entryPoint, LIMIT.toSeconds(), all);
     }
 
     /** Also runs after Ctrl-C and SIGTERM. */

@@ -54,7 +54,7 @@ public final class FaultWaves {
     }
 
     /** Takes the directory for logs, the directory for data, and the command line of {@link FaultMatrix}. */
-    public static void main(String[] args) throws IOException, InterruptedException {
+    public static void run(String[] args) throws IOException, InterruptedException {
         if (ProcessHandle.current().pid() != 1) {
             throw new IllegalStateException(
                     "This class changes the network and needs its own namespaces; run src-test/benchmarks/fault-matrix");

@@ -10,28 +10,15 @@ import java.util.Locale;
  * @param work what the servers had to do
  * @param quantity what was measured, with its unit
  * @param samples the values of all rounds
- * @param aim null if the number is only for information
  */
-public record Figure(String work, String quantity, Samples samples, Aim aim) {
+public record Figure(String work, String quantity, Samples samples) {
 
     double paddock() {
         return samples.median(Contender.PADDOCK);
     }
 
-    double ratio() {
-        return ratioTo(Contender.APACHE);
-    }
-
     double ratioTo(Contender contender) {
         return paddock() / samples.median(contender);
-    }
-
-    /** Empty without an aim. */
-    String verdict() {
-        if (aim == null || Double.isNaN(aim.ofRatio() ? ratio() : paddock())) {
-            return "";
-        }
-        return aim.isReachedBy(this) ? "reached" : "missed";
     }
 
     /** Rounds to three significant digits, and at most three decimals. */

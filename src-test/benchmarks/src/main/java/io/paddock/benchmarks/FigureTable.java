@@ -17,10 +17,6 @@ final class FigureTable {
     private final List<List<String>> rows = new ArrayList<>();
     private String lastWork = "";
 
-    FigureTable() {
-        this(Contender.REAL);
-    }
-
     /** With a column for each of them. */
     FigureTable(List<Contender> servers) {
         this.servers = servers;
@@ -29,7 +25,6 @@ final class FigureTable {
                 : List.of();
         servers.forEach(server -> head.add(title(server)));
         baselines.forEach(server -> head.add("Paddock/" + title(server)));
-        head.addAll(List.of("aim", ""));
     }
 
     private static String title(Contender server) {
@@ -45,7 +40,6 @@ final class FigureTable {
                 new ArrayList<>(List.of(figure.work().equals(lastWork) ? "" : figure.work(), figure.quantity()));
         servers.forEach(server -> row.add(figure.samples().summary(server)));
         baselines.forEach(server -> row.add(Figure.number(figure.ratioTo(server))));
-        row.addAll(List.of(figure.aim() == null ? "" : figure.aim().toString(), figure.verdict()));
         rows.add(row);
         lastWork = figure.work();
     }
@@ -58,7 +52,7 @@ final class FigureTable {
         return text.toString();
     }
 
-    /** The table for the manual: without the aims. */
+    /** The table for the manual. */
     String markdown() {
         List<List<String>> lines = new ArrayList<>(rows);
         lines.add(0, head);
@@ -68,7 +62,7 @@ final class FigureTable {
                         .mapToObj(column -> isNumber(column) ? "--:" : "---")
                         .toList());
         return lines.stream()
-                .map(line -> "| " + String.join(" | ", line.subList(0, head.size() - 2)) + " |\n")
+                .map(line -> "| " + String.join(" | ", line) + " |\n")
                 .collect(Collectors.joining());
     }
 
@@ -93,6 +87,6 @@ final class FigureTable {
     }
 
     private boolean isNumber(int column) {
-        return column >= 2 && column < head.size() - 2;
+        return column >= 2;
     }
 }

@@ -12,7 +12,7 @@ record FirstMinute(String name, boolean ofEnsemble, Traffic.Load load) implement
 
     @Override
     public List<Figure> measure(Options options) throws IOException {
-        for (Contender contender : options.realServers()) {
+        for (Contender contender : options.servers()) {
             // This warms the load generator, and reads the servers' jars into the page cache.
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 TrafficServers.fill(server.start(), TrafficServers.PATHS);
@@ -20,7 +20,7 @@ record FirstMinute(String name, boolean ofEnsemble, Traffic.Load load) implement
             }
         }
         Readings readings = new Readings();
-        Rounds.alternate(options.realServers(), options.rounds(), contender -> {
+        Rounds.alternate(options.servers(), options.rounds(), contender -> {
             if (ofEnsemble) {
                 try (BenchedEnsemble ensemble = new BenchedEnsemble(contender, options)) {
                     ensemble.start();
@@ -47,16 +47,15 @@ record FirstMinute(String name, boolean ofEnsemble, Traffic.Load load) implement
             LoadResult result = load.run(targets, periodNanos);
             Cost cost = Cost.soFar(servers).since(before);
             String when = " in seconds " + seconds(period * periodNanos) + "-" + seconds((period + 1) * periodNanos);
-            readings.add(contender, "operations/s" + when, result.perSecond(), null);
-            readings.add(contender, "compilers, % of server CPU" + when, 100 * cost.compilerShare(), null);
+            readings.add(contender, "operations/s" + when, result.perSecond());
+            readings.add(contender, "compilers, % of server CPU" + when, 100 * cost.compilerShare());
             meanRate += result.perSecond() / PERIODS;
         }
-        readings.add(contender, "operations/s", meanRate, null);
+        readings.add(contender, "operations/s", meanRate);
         readings.add(
                 contender,
                 "compilers since the start, CPU s",
-                Cost.soFar(servers).compilerNanos() / 1e9,
-                null);
+                Cost.soFar(servers).compilerNanos() / 1e9);
         readings.endRound(contender, others.percentOfCore());
     }
 

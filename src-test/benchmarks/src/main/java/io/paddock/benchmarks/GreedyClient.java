@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** The ways in which one connection uses as much of a server's capacity as it can. */
 enum GreedyClient {
@@ -21,6 +22,7 @@ enum GreedyClient {
     private static final String PARENT = "/parent";
     private static final int DATA_BYTES = 1_000_000;
     private static final int CHILDREN = 50_000;
+    private static final int CHILDREN_PER_MULTI = 1_000;
 
     /** More than Paddock takes from one connection. ZooKeeper takes 1,000, and would run out of heap. */
     private static final int WRITES_IN_FLIGHT = 64;
@@ -43,7 +45,13 @@ enum GreedyClient {
 
     static void prepare(FrameSocket client) throws IOException {
         client.ask(Frames.create(LARGE, new byte[DATA_BYTES]));
-        ChildListLoads.fill(client, PARENT, CHILDREN);
+        client.ask(Frames.create(PARENT, new byte[0]));
+        for (int first = 0; first < CHILDREN; first += CHILDREN_PER_MULTI) {
+            client.ask(Frames.createAll(
+                    IntStream.range(first, first + CHILDREN_PER_MULTI)
+                            .mapToObj(i -> PARENT + "/qn-" + (1_000_000_000 + i)),
+                    new byte[0]));
+        }
     }
 
     /** Returns the number of responses that the client has received in time. */

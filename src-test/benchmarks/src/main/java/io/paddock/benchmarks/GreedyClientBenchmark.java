@@ -36,20 +36,17 @@ public final class GreedyClientBenchmark {
         this.options = options;
     }
 
-    public static void main(String[] args) throws IOException {
+    public static void run(String[] args) throws IOException {
         Options options;
         try {
             options = Options.parse(args, ServerBenchmark.besideClasses());
-            if (options == null
-                    || !options.works().isEmpty()
-                    || options.realServers().isEmpty()) {
-                throw new IllegalArgumentException(
-                        "This benchmark has no workloads to choose, and needs a real server");
+            if (options == null || !options.works().isEmpty()) {
+                throw new IllegalArgumentException("This benchmark has no workloads to choose");
             }
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.err.println(
-                    "Usage: GreedyClientBenchmark [--seconds N] [--rounds N] [--servers apache,paddock,other]");
+                    "Usage: src-test/benchmarks/run greedy-client [--seconds N] [--rounds N] [--servers apache,paddock,other]");
             System.exit(2);
             return;
         }
@@ -58,7 +55,7 @@ public final class GreedyClientBenchmark {
 
     private FigureTable run() throws IOException {
         SlowDisk.prepare(options);
-        for (Contender contender : options.realServers()) {
+        for (Contender contender : options.servers()) {
             try (BenchedEnsemble ensemble = new BenchedEnsemble(contender, options)) {
                 start(contender, ensemble);
                 measure(GreedyClient.WRITES_AT_FOLLOWER, ensemble); // The warm-up.
@@ -74,9 +71,9 @@ public final class GreedyClientBenchmark {
                 }
             }
         }
-        FigureTable table = new FigureTable(options.realServers());
-        samples.forEach((greedy, byName) ->
-                byName.forEach((name, values) -> table.add(values.figure(greedy.title(), name, null))));
+        FigureTable table = new FigureTable(options.servers());
+        samples.forEach(
+                (greedy, byName) -> byName.forEach((name, values) -> table.add(values.figure(greedy.title(), name))));
         return table;
     }
 

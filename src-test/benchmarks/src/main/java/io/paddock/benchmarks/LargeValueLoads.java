@@ -27,14 +27,6 @@ final class LargeValueLoads {
         return Requests.random(PATHS.folders(), LargeValueLoads::setData);
     }
 
-    /** Four reads of leaves for each such write. */
-    static Work setDataAndShortReads() {
-        Work writes = setData();
-        Work reads = Requests.getData();
-        int[] sent = new int[1];
-        return connection -> (sent[0]++ % 5 == 0 ? writes : reads).next(connection);
-    }
-
     private static byte[] setData(int folder) {
         return Frames.setData(PATHS.folder(folder), new byte[BYTES]);
     }

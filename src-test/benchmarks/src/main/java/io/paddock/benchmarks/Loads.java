@@ -3,16 +3,14 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.Churn;
 import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.PingingSessions;
-import io.paddock.benchmarks.load.ReconnectLoad;
+import io.paddock.benchmarks.load.RecipeLoad;
 import io.paddock.benchmarks.load.Work;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 
-/** Load patterns, such as closed loop, open loop, reconnects and session churn. */
+/** Load patterns, such as closed loop, open loop and session churn. */
 final class Loads {
-    private static final int WRITES_PER_SECOND = 500;
 
     private Loads() {}
 
@@ -57,24 +55,10 @@ final class Loads {
         };
     }
 
-    /** That load, while another client writes at a steady pace. */
-    static Traffic.Load besideWrites(Traffic.Load load) {
-        return (targets, nanos) -> {
-            try (Loader writer = Loader.connect(targets, 1)) {
-                CompletableFuture<Void> writes =
-                        Trial.meanwhile(() -> writer.pace(Requests.setData(), WRITES_PER_SECOND, nanos, request -> 0));
-                try {
-                    return load.run(targets, nanos);
-                } finally {
-                    writes.join();
-                }
-            }
-        };
-    }
-
-    /** One client comes back to its session again and again. */
-    static Traffic.Load returns() {
-        return (targets, nanos) -> ReconnectLoad.run(targets.get(0), nanos);
+    /** The clients compete for one lock. */
+    static Traffic.Load contendedLock(int clients) {
+        String lock = TrafficServers.PATHS.leaf(0);
+        return (targets, nanos) -> RecipeLoad.run(targets, clients, client -> new LockRecipe(lock), nanos);
     }
 
     /** So many clients at a time connect, create an ephemeral and close their session. */

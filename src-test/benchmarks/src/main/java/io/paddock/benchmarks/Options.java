@@ -41,10 +41,9 @@ public record Options(
         boolean markdown) {
 
     static final String USAGE = """
-            Usage: ServerBenchmark [options] [workload ...]
+            Usage: src-test/benchmarks/run server [options] [workload ...]
 
-              --servers LIST   of apache, paddock, other (the build in -Dpaddock.other), policy (Paddock with 1,000 grants)
-                               and the floors echo, forcing, logging, storing and applying, with commas (apache,paddock)
+              --servers LIST   of apache, paddock and other (the build in -Dpaddock.other), with commas (apache,paddock)
               --seconds N      length of a round of load (10)
               --rounds N       rounds of each server, alternating; figures are medians (3)
               --warm N         seconds at most that a load is repeated uncounted, until Java's compilers are quiet (30)
@@ -65,7 +64,7 @@ public record Options(
         List<String> works = new ArrayList<>();
         List<String> jvm = new ArrayList<>();
         List<String> otherJvm = new ArrayList<>();
-        List<Contender> servers = Contender.REAL;
+        List<Contender> servers = List.of(Contender.APACHE, Contender.PADDOCK);
         double seconds = 10;
         int rounds = 3;
         double warmSeconds = 30;
@@ -144,11 +143,6 @@ public record Options(
                 .filter(each -> each.name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("--servers: there is no server " + name));
-    }
-
-    /** Without the floors. */
-    List<Contender> realServers() {
-        return servers.stream().filter(server -> !server.isFloor()).toList();
     }
 
     private static String workload(String name) {

@@ -2,9 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
-import io.paddock.benchmarks.load.LatencyProbeClients;
 import io.paddock.benchmarks.load.PingingSessions;
-import io.paddock.benchmarks.load.Target;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,25 +12,18 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Cuts off, pauses or kills one server. Each round has a new ensemble, because an outage may change a
+ * Pauses or kills the leader. Each round has a new ensemble, because an outage may change a
  * server's later behaviour.
  */
 final class Outages implements Workload {
     /** A third of the session timeout, as in client libraries. */
     static final int PING_MS = 10_000;
 
-    /** Well within {@code syncLimit}. */
-    private static final Duration SHORT = Duration.ofSeconds(3);
-
-    private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration PEACE = Duration.ofSeconds(2);
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
     private static final Duration PAUSE = Duration.ofMillis(1_600);
     private static final Duration PAUSE_PERIOD = Duration.ofSeconds(5);
     private static final int PAUSES = 8;
-    private static final int CLIENTS = 20;
-    private static final int SESSION_TIMEOUT_MS = 30_000;
-    private static final byte[] READ = Frames.exists("/", false);
     private static final byte[] WRITE = Frames.setData("/", new byte[1]);
 
     @FunctionalInterface
@@ -41,23 +32,18 @@ final class Outages implements Workload {
     }
 
     private final String name;
-    private final boolean needsRelays;
     private final Script script;
 
-    private Outages(String name, boolean needsRelays, Script script) {
-        this.needsRelays = needsRelays;
+    private Outages(String name, Script script) {
         this.name = name;
         this.script = script;
     }
 
     static List<Workload> all() {
         return List.of(
-                new Outages("cut-off-follower-3s", true, Outages::followerBriefly),
-                new Outages("cut-off-follower-for-good", true, Outages::followerForGood),
-                new Outages("cut-off-leader", true, Outages::leader),
-                new Outages("first-failover", false, Outages::firstFailover),
-                new Outages("many-sessions-failover", false, Outages::failoversWithManySessions),
-                new Outages("recurring-pauses", false, Outages::recurringPauses));
+                new Outages("first-failover", Outages::firstFailover),
+                new Outages("many-sessions-failover", Outages::failoversWithManySessions),
+                new Outages("recurring-pauses", Outages::recurringPauses));
     }
 
     @Override
@@ -68,55 +54,12 @@ final class Outages implements Workload {
     @Override
     public List<Figure> measure(Options options) throws IOException {
         Readings readings = new Readings();
-        Rounds.alternate(options.realServers(), options.rounds(), contender -> {
-            try (BenchedEnsemble ensemble = needsRelays
-                    ? BenchedEnsemble.withLines(contender, options)
-                    : new BenchedEnsemble(contender, options)) {
-                script.play(ensemble, new Trial(contender, options, options.znodes(), readings));
+        Rounds.alternate(options.servers(), options.rounds(), contender -> {
+            try (BenchedEnsemble ensemble = new BenchedEnsemble(contender, options)) {
+                script.play(ensemble, new Trial(contender, options, readings));
             }
         });
         return readings.figures(name);
-    }
-
-    private static void followerBriefly(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        try (LatencyProbeClients clients = readersOfFollower(ensemble)) {
-            ensemble.cutOff(ensemble.follower(), SHORT);
-            clients.askUntil(after(SHORT.plus(PEACE)), connection -> READ);
-            trial.note("of " + CLIENTS + " readers disconnected", clients.lost());
-        }
-    }
-
-    private static void followerForGood(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        try (LatencyProbeClients clients = readersOfFollower(ensemble)) {
-            ensemble.cutOff(ensemble.follower(), LONG);
-            trial.time("until its readers are sent away", () -> clients.askUntil(after(LONG), connection -> READ));
-        }
-    }
-
-    private static LatencyProbeClients readersOfFollower(BenchedEnsemble ensemble) throws IOException {
-        ensemble.start();
-        LatencyProbeClients clients =
-                LatencyProbeClients.of(Target.plain(ensemble.follower().port()), CLIENTS, SESSION_TIMEOUT_MS);
-        clients.askUntil(after(PEACE), connection -> READ);
-        return clients;
-    }
-
-    /** It logs a write that nobody else gets, and the others go on without it. */
-    private static void leader(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        startWithLargeTree(ensemble, trial);
-        BenchedServer old = ensemble.leader();
-        BenchedServer other = ensemble.follower();
-        try (FrameSocket client = FrameSocket.withSession(old.port())) {
-            client.ask(WRITE);
-            ensemble.cutOff(old, LONG);
-            client.sendRepeatedly(WRITE, 1);
-            trial.time("until another opens a session", other::awaitServed);
-            while (old.leads()) {
-                LockSupport.parkNanos(ASK_AGAIN.toNanos());
-            }
-        }
-        ensemble.cutOff(old, Duration.ZERO);
-        trial.time("from the end of the outage until it serves", old::awaitServed);
     }
 
     /** No follower has been a leader yet, so the successor runs that code for the first time. */
@@ -137,7 +80,7 @@ final class Outages implements Workload {
 
     private static void failoversWithManySessions(BenchedEnsemble ensemble, Trial trial) throws IOException {
         ensemble.start();
-        int count = Scales.connectionsMax();
+        int count = PingingSessions.countMax();
         try (PingingSessions sessions = new PingingSessions(ensemble.targets(), count, PING_MS)) {
             sessions.awaitAnswers(count);
             for (String signal : List.of("STOP", "KILL")) {
@@ -206,7 +149,7 @@ final class Outages implements Workload {
     }
 
     private static void startWithLargeTree(BenchedEnsemble ensemble, Trial trial) throws IOException {
-        Path data = LargeData.asSnapshot(trial.options(), trial.size());
+        Path data = LargeData.asSnapshot(trial.options(), trial.options().znodes());
         for (BenchedServer member : ensemble.members()) {
             Directories.copy(data, member.dataDirectory());
         }

@@ -1,6 +1,5 @@
 package io.paddock.benchmarks;
 
-import io.paddock.client.Client;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,8 +12,6 @@ import org.HdrHistogram.Histogram;
  */
 public final class PacedWrites implements AutoCloseable {
 
-    static final String PATH = "/paced";
-    private static final byte[] DATA = new byte[100];
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
     /** The measurements since the previous call of {@link PacedWrites#take}. */
@@ -35,10 +32,6 @@ public final class PacedWrites implements AutoCloseable {
     private long lastNanos = System.nanoTime();
     private long longestGapNanos;
     private long failed;
-
-    PacedWrites(Client client, int perSecond) {
-        this(() -> client.setData(PATH, DATA, Client.ANY_VERSION), perSecond);
-    }
 
     /** Calls {@code nextWrite} on a thread of its own. */
     public PacedWrites(Supplier<CompletableFuture<?>> nextWrite, int perSecond) {
@@ -68,11 +61,6 @@ public final class PacedWrites implements AutoCloseable {
         latencies.recordValue(Math.min(now - dueNanos, LATENCY_NANOS_MAX));
         longestGapNanos = Math.max(longestGapNanos, now - lastNanos);
         lastNanos = now;
-    }
-
-    /** Lets the writes go on for so long. */
-    void goOnFor(double seconds) {
-        LockSupport.parkNanos((long) (seconds * 1e9));
     }
 
     public synchronized Result take() {

@@ -26,21 +26,6 @@ final class PaddockScript {
         return builder;
     }
 
-    /** A full backup of the server whose files are in that directory, into a folder there. */
-    static ProcessBuilder backup(Options options, Path directory) {
-        String folder = directory.resolve("backup").toString();
-        return script(
-                Contender.PADDOCK,
-                options,
-                directory,
-                "zkBackup.sh",
-                "--config",
-                directory.toString(),
-                "take",
-                "--full",
-                folder);
-    }
-
     private static ProcessBuilder script(
             Contender build, Options options, Path directory, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));

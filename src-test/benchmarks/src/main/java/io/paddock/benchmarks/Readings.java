@@ -10,19 +10,17 @@ import java.util.Map;
  * workload.
  */
 final class Readings {
-    private record Quantity(String name, Aim aim) {}
 
-    private final Map<Quantity, Samples> samples = new LinkedHashMap<>();
+    private final Map<String, Samples> samples = new LinkedHashMap<>();
 
-    /** Adds the value of one round. The aim may be null. */
-    void add(Contender contender, String quantity, double value, Aim aim) {
-        samples.computeIfAbsent(new Quantity(quantity, aim), key -> new Samples())
-                .add(contender, value);
+    /** Adds the value of one round. */
+    void add(Contender contender, String quantity, double value) {
+        samples.computeIfAbsent(quantity, key -> new Samples()).add(contender, value);
     }
 
     /** Call after the round's values are added. Adds the CPU use of other processes, and marks the values if it was too high. */
     void endRound(Contender contender, double othersPercent) {
-        add(contender, OtherProcesses.ROW, othersPercent, null);
+        add(contender, OtherProcesses.ROW, othersPercent);
         if (OtherProcesses.disturbs(othersPercent)) {
             samples.values().forEach(values -> values.markDisturbedRound(contender));
         }
@@ -30,7 +28,7 @@ final class Readings {
 
     List<Figure> figures(String work) {
         List<Figure> figures = new ArrayList<>();
-        samples.forEach((quantity, values) -> figures.add(values.figure(work, quantity.name(), quantity.aim())));
+        samples.forEach((quantity, values) -> figures.add(values.figure(work, quantity)));
         return figures;
     }
 }

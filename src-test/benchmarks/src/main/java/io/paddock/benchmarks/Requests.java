@@ -2,11 +2,9 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Work;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /** What the workloads send, over and over, to the tree of {@link TrafficServers}. */
 final class Requests {
@@ -21,22 +19,6 @@ final class Requests {
 
     static Work getData() {
         return random(PATHS.leaves(), i -> Frames.getData(PATHS.leaf(i)));
-    }
-
-    static Work exists() {
-        return random(PATHS.leaves(), i -> Frames.exists(PATHS.leaf(i), false));
-    }
-
-    static Work getChildren() {
-        return random(PATHS.folders(), i -> Frames.getChildren(PATHS.folder(i)));
-    }
-
-    static Work getChildrenWithStat() {
-        return random(PATHS.folders(), i -> Frames.getChildrenWithStat(PATHS.folder(i)));
-    }
-
-    static Work sync() {
-        return random(1, i -> Frames.sync(Paths.TOP));
     }
 
     static Work setData() {
@@ -56,23 +38,6 @@ final class Requests {
         return connection -> (random.nextInt(10) < 7 ? reads : writes).next(connection);
     }
 
-    /** The same login between any two writes; only these count. */
-    static Work loginsAndWrites() {
-        byte[] both =
-                Frames.withLoginBehind(Frames.setData(Paths.TOP, new byte[TrafficServers.DATA_BYTES]), "bench:word");
-        return connection -> both;
-    }
-
-    /** As many of each; a multiRead is of two znodes. */
-    static Work writesAndMultiReads() {
-        byte[] data = new byte[TrafficServers.DATA_BYTES];
-        return random(
-                PATHS.leaves(),
-                i -> i % 2 == 0
-                        ? Frames.setData(PATHS.leaf(i), data)
-                        : Frames.getDataOfAll(Stream.of(PATHS.leaf(i - 1), PATHS.leaf(i))));
-    }
-
     /** New znodes, spread over the folders. */
     static Work create() {
         byte[] data = new byte[TrafficServers.DATA_BYTES];
@@ -83,12 +48,6 @@ final class Requests {
             String folder = PATHS.folder(number % PATHS.folders());
             return Frames.create(folder + "/new-" + round + "-" + number, data);
         };
-    }
-
-    /** These frames, round and round. */
-    static Work inTurn(List<byte[]> frames) {
-        int[] sent = new int[1];
-        return connection -> frames.get(sent[0]++ % frames.size());
     }
 
     /** One of so many frames, at random. */

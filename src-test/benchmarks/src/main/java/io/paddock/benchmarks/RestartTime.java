@@ -24,7 +24,7 @@ final class RestartTime implements Workload {
                 fromLog ? LargeData.asLog(options, options.znodes()) : LargeData.asSnapshot(options, options.znodes());
         Samples millis = new Samples();
         Samples cpuMillis = new Samples();
-        Rounds.alternate(options.realServers(), options.rounds(), contender -> {
+        Rounds.alternate(options.servers(), options.rounds(), contender -> {
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 Directories.copy(data, server.dataDirectory());
                 server.launch();
@@ -33,7 +33,7 @@ final class RestartTime implements Workload {
             }
         });
         return List.of(
-                millis.figure(name(), "first served request, ms", Aim.ratioAtMost(0.3)),
-                cpuMillis.figure(name(), "server CPU until then, ms", null));
+                millis.figure(name(), "first served request, ms"),
+                cpuMillis.figure(name(), "server CPU until then, ms"));
     }
 }

@@ -32,21 +32,19 @@ public final class RollingRestartBenchmark {
 
     private RollingRestartBenchmark() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void run(String[] args) throws IOException {
         Options options;
         try {
             String[] withDefaults =
                     Stream.concat(Stream.of("--rounds", "5"), Stream.of(args)).toArray(String[]::new);
             options = Options.parse(withDefaults, ServerBenchmark.besideClasses());
-            if (options == null
-                    || !options.works().isEmpty()
-                    || options.realServers().isEmpty()) {
-                throw new IllegalArgumentException(
-                        "This benchmark has no workloads to choose, and needs a real server");
+            if (options == null || !options.works().isEmpty()) {
+                throw new IllegalArgumentException("This benchmark has no workloads to choose");
             }
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
-            System.err.println("Usage: RollingRestartBenchmark [--rounds N] [--servers apache,paddock,other]");
+            System.err.println(
+                    "Usage: src-test/benchmarks/run rolling-restart [--rounds N] [--servers apache,paddock,other]");
             System.exit(2);
             return;
         }
@@ -55,7 +53,7 @@ public final class RollingRestartBenchmark {
     }
 
     private FigureTable run(Options options) throws IOException {
-        List<Contender> contenders = options.realServers();
+        List<Contender> contenders = options.servers();
         SlowDisk.prepare(options);
         try {
             for (Contender contender : contenders) {
@@ -72,8 +70,8 @@ public final class RollingRestartBenchmark {
             }
         }
         FigureTable table = new FigureTable(contenders);
-        samples.forEach((library, byName) ->
-                byName.forEach((name, values) -> table.add(values.figure(title(library), name, null))));
+        samples.forEach(
+                (library, byName) -> byName.forEach((name, values) -> table.add(values.figure(title(library), name))));
         return table;
     }
 

@@ -14,10 +14,6 @@ final class Rounds {
 
     private Rounds() {}
 
-    static void alternate(int rounds, Turn turn) throws IOException {
-        alternate(Contender.REAL, rounds, turn);
-    }
-
     static void alternate(List<Contender> contenders, int rounds, Turn turn) throws IOException {
         for (int round = 0; round < rounds; round++) {
             for (int i = 0; i < contenders.size(); i++) {

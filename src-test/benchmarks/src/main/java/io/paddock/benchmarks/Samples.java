@@ -2,7 +2,6 @@ package io.paddock.benchmarks;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +27,6 @@ final class Samples {
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
-    /** Empty without a value. */
-    DoubleSummaryStatistics range(Contender contender) {
-        return values.getOrDefault(contender, List.of()).stream()
-                .mapToDouble(Double::doubleValue)
-                .summaryStatistics();
-    }
-
     void markDisturbedRound(Contender contender) {
         disturbedRounds.merge(contender, 1, Integer::sum);
     }
@@ -54,7 +46,7 @@ final class Samples {
         return text + "!".repeat(disturbedRounds.getOrDefault(contender, 0));
     }
 
-    Figure figure(String work, String quantity, Aim aim) {
-        return new Figure(work, quantity, this, aim);
+    Figure figure(String work, String quantity) {
+        return new Figure(work, quantity, this);
     }
 }

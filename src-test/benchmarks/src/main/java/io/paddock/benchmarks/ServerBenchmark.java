@@ -17,20 +17,28 @@ public final class ServerBenchmark {
 
     private ServerBenchmark() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void run(String[] args) throws IOException {
+        // Servers start only when a workload measures them, so the names need no options.
+        List<String> names = Workloads.all(null, null, new TrafficEnsembles(null)).stream()
+                .map(Workload::name)
+                .toList();
         Options options;
         try {
             options = Options.parse(args, besideClasses());
+            if (options == null) {
+                names.forEach(System.out::println);
+                return;
+            }
+            for (String prefix : options.works()) {
+                if (names.stream().noneMatch(name -> selects(prefix, name))) {
+                    throw new IllegalArgumentException(
+                            "No workload begins with '" + prefix + "'; --list prints the workloads");
+                }
+            }
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.err.print(Options.USAGE);
             System.exit(2);
-            return;
-        }
-        if (options == null) {
-            TrafficEnsembles unstarted = new TrafficEnsembles(null, false);
-            Workloads.all(new TrafficServers(null, false), null, null, unstarted, unstarted)
-                    .forEach(workload -> System.out.println(workload.name()));
             return;
         }
         for (Options ofJdk : options.perJdk().toList()) {
@@ -46,14 +54,11 @@ public final class ServerBenchmark {
         }
         try (TrafficServers servers = new TrafficServers(options, false);
                 TrafficServers encrypted = new TrafficServers(options, true);
-                TrafficServers audited = TrafficServers.audited(options);
-                TrafficEnsembles ensembles = new TrafficEnsembles(options, false);
-                TrafficEnsembles encryptedEnsembles = new TrafficEnsembles(options, true)) {
+                TrafficEnsembles ensembles = new TrafficEnsembles(options)) {
             System.out.println(Surroundings.of(options).sentence());
             System.out.println(
                     "Each cell has the median (lowest to highest round), and a ! for each disturbed round.\n");
-            for (Workload workload :
-                    chosen(options, Workloads.all(servers, encrypted, audited, ensembles, encryptedEnsembles))) {
+            for (Workload workload : chosen(options, Workloads.all(servers, encrypted, ensembles))) {
                 List<Figure> figures = measure(workload, options);
                 FigureTable table = new FigureTable(measuredIn(figures));
                 figures.forEach(table::add);
@@ -85,18 +90,15 @@ public final class ServerBenchmark {
     }
 
     /** A prefix does not split a number: "setData-50x1" does not select "setData-50x16". */
-    private static boolean selects(String prefix, Workload workload) {
-        return workload.name().matches(Pattern.quote(prefix) + "(?!(?<=\\d)\\d).*");
+    private static boolean selects(String prefix, String name) {
+        return name.matches(Pattern.quote(prefix) + "(?!(?<=\\d)\\d).*");
     }
 
     private static List<Workload> chosen(Options options, List<Workload> all) {
-        List<Workload> chosen = new ArrayList<>(all);
-        if (options.works().isEmpty()) {
-            chosen.removeIf(Scale.class::isInstance); // They want a larger heap.
-        } else {
-            chosen.removeIf(workload -> options.works().stream().noneMatch(prefix -> selects(prefix, workload)));
-        }
-        return chosen;
+        return all.stream()
+                .filter(workload -> options.works().isEmpty()
+                        || options.works().stream().anyMatch(prefix -> selects(prefix, workload.name())))
+                .toList();
     }
 
     /** The build's own folder, which is on the file system of the checkout and goes with {@code clean}. */

@@ -27,13 +27,9 @@ final class SlowDisk {
         }
     }
 
-    static void compile(Options options) throws IOException {
-        compile(NAME, options);
-    }
-
     /** Gives a server a disk of its own, without a delay until {@link #setDelay}. Call before the server starts. */
     static void attach(BenchedServer server, Options options) {
-        server.environment("LD_PRELOAD", library(NAME, options).toString());
+        server.environment("LD_PRELOAD", library(options).toString());
         server.environment(DELAY_FILE, delayFile(server.directory()).toString());
     }
 
@@ -51,13 +47,13 @@ final class SlowDisk {
         return directory.resolve(NAME + ".micros").toAbsolutePath();
     }
 
-    /** Answers the library that is made of the C file with that name. */
-    static Path compile(String name, Options options) throws IOException {
-        Path source = Files.createDirectories(options.directory()).resolve(name + ".c");
-        try (InputStream in = SlowDisk.class.getResourceAsStream(name + ".c")) {
+    /** Compiles the library that delays each fsync. */
+    static void compile(Options options) throws IOException {
+        Path source = Files.createDirectories(options.directory()).resolve(NAME + ".c");
+        try (InputStream in = SlowDisk.class.getResourceAsStream(NAME + ".c")) {
             Files.copy(in, source, StandardCopyOption.REPLACE_EXISTING);
         }
-        Path library = library(name, options);
+        Path library = library(options);
         ProcessBuilder command =
                 new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString());
         Process compiler = command.redirectErrorStream(true).start();
@@ -65,17 +61,16 @@ final class SlowDisk {
         if (compiler.onExit().join().exitValue() != 0) {
             throw new IOException(source + " cannot be compiled: " + said);
         }
-        return library;
     }
 
     static void give(ProcessBuilder server, Options options) {
         if (options.forceMs() > 0) {
-            server.environment().put("LD_PRELOAD", library(NAME, options).toString());
+            server.environment().put("LD_PRELOAD", library(options).toString());
             server.environment().put(DELAY_FILE, delayFile(options.directory()).toString());
         }
     }
 
-    private static Path library(String name, Options options) {
-        return options.directory().resolve(name + ".so").toAbsolutePath();
+    private static Path library(Options options) {
+        return options.directory().resolve(NAME + ".so").toAbsolutePath();
     }
 }

@@ -8,9 +8,6 @@ final class StartTime implements Workload {
 
     private static final int ROUNDS_MIN = 5;
 
-    /** Well under a second. */
-    private static final Aim AIM = Aim.atMost(700);
-
     @Override
     public String name() {
         return "start";
@@ -28,7 +25,7 @@ final class StartTime implements Workload {
             }
         });
         return List.of(
-                millis.figure(name(), "first served request, ms", AIM),
-                cpuMillis.figure(name(), "server CPU until then, ms", null));
+                millis.figure(name(), "first served request, ms"),
+                cpuMillis.figure(name(), "server CPU until then, ms"));
     }
 }

@@ -34,7 +34,7 @@ final class TlsStorm implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Readings readings = new Readings();
         Encryption encryption = new Encryption(options.directory());
-        Rounds.alternate(options.realServers(), options.rounds(), contender -> {
+        Rounds.alternate(options.servers(), options.rounds(), contender -> {
             TlsConnectBurst crowd;
             // One for each round: a server may go on calculating for clients that have left.
             try (BenchedServer server = new BenchedServer(contender, options)) {
@@ -44,7 +44,7 @@ final class TlsStorm implements Workload {
                 long cpuBefore = server.cpuNanos();
                 groups(target);
                 double cpuMs = (server.cpuNanos() - cpuBefore) / 1e6 / (GROUPS * GROUP);
-                readings.add(contender, "server CPU, ms/client, 100 at once", cpuMs, Aim.ratioAtMost(0.5));
+                readings.add(contender, "server CPU, ms/client, 100 at once", cpuMs);
                 crowd = storm(contender, server, target, readings);
             }
             crowd.close();
@@ -66,20 +66,15 @@ final class TlsStorm implements Workload {
             CompletableFuture<TlsConnectBurst> coming = CompletableFuture.supplyAsync(() -> come(target));
             Histogram latencies = regulars.askUntil(coming::isDone, connection -> Frames.getData("/zookeeper"));
             double served = (double) (CLIENTS - coming.join().unserved());
-            readings.add(contender, "served within a minute", served, null);
-            readings.add(contender, "until then, s", (System.nanoTime() - start) / 1e9, Aim.ratioAtMost(1));
+            readings.add(contender, "served within a minute", served);
+            readings.add(contender, "until then, s", (System.nanoTime() - start) / 1e9);
             readings.add(
                     contender,
                     "server CPU, ms/client served",
-                    (server.cpuNanos() - cpuBefore) / 1e6 / Math.max(1, served),
-                    Aim.ratioAtMost(0.5));
-            readings.add(contender, "median latency of others, ms", latencies.getValueAtPercentile(50) / 1e6, null);
-            readings.add(
-                    contender,
-                    "p99 latency of others, ms",
-                    latencies.getValueAtPercentile(99) / 1e6,
-                    Aim.ratioAtMost(1));
-            readings.add(contender, "sessions of others lost", regulars.lost(), Aim.atMost(0));
+                    (server.cpuNanos() - cpuBefore) / 1e6 / Math.max(1, served));
+            readings.add(contender, "median latency of others, ms", latencies.getValueAtPercentile(50) / 1e6);
+            readings.add(contender, "p99 latency of others, ms", latencies.getValueAtPercentile(99) / 1e6);
+            readings.add(contender, "sessions of others lost", regulars.lost());
             return coming.join();
         }
     }

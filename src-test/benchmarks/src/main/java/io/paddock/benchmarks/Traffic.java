@@ -12,20 +12,6 @@ import java.util.function.Supplier;
 
 /** Rounds of a load on warm servers: operations per second, what each costs the servers, and how long they took. */
 final class Traffic implements Workload {
-    /**
-     * What a kind of traffic should show; each may be null.
-     *
-     * @param operations of the operations per second
-     * @param cpu of the server's CPU time for each
-     * @param latency of the median latency
-     * @param tail of the 99.9th percentile
-     * @param pauses of the garbage collector
-     */
-    record Aims(Aim operations, Aim cpu, Aim latency, Aim tail, Aim pauses) {
-        Aims(Aim operations, Aim cpu, Aim latency) {
-            this(operations, cpu, latency, null, null);
-        }
-    }
 
     /** One round. */
     @FunctionalInterface
@@ -45,23 +31,20 @@ final class Traffic implements Workload {
     private final Servers servers;
     private final String name;
     private final Load load;
-    private final Aims aims;
     private boolean growsTheTree;
 
-    Traffic(Servers servers, String name, Load load, Aims aims) {
+    Traffic(Servers servers, String name, Load load) {
         this.servers = servers;
         this.name = name;
         this.load = load;
-        this.aims = aims;
     }
 
     /** Requests of one kind over some connections, each with some of them on its way. */
-    Traffic(Servers servers, String operation, Supplier<Work> work, int connections, int outstanding, Aims aims) {
+    Traffic(Servers servers, String operation, Supplier<Work> work, int connections, int outstanding) {
         this(
                 servers,
                 operation + "-" + connections + "x" + outstanding,
-                Loads.closedLoop(work, connections, outstanding),
-                aims);
+                Loads.closedLoop(work, connections, outstanding));
     }
 
     /** Each round makes the next one harder, so all servers get the same number of them. */
@@ -80,14 +63,14 @@ final class Traffic implements Workload {
         Readings readings = new Readings();
         Map<Contender, Cost> costs = new EnumMap<>(Contender.class);
         long roundNanos = growsTheTree ? Math.min(options.roundNanos(), GROWING_NANOS_MAX) : options.roundNanos();
-        for (Contender contender : servers.contenders()) {
+        for (Contender contender : options.servers()) {
             if (growsTheTree) {
                 load.run(servers.targets(contender), roundNanos);
             } else {
                 warm(servers, contender, load, options.warmNanos());
             }
         }
-        Rounds.alternate(servers.contenders(), options.rounds(), contender -> {
+        Rounds.alternate(options.servers(), options.rounds(), contender -> {
             List<Target> targets = servers.targets(contender);
             OtherProcesses others = OtherProcesses.outsideBenchmark();
             long waitingBefore = waitingCpuNanos(servers.processes(contender));
@@ -95,22 +78,21 @@ final class Traffic implements Workload {
             LoadResult result = load.run(targets, roundNanos);
             Cost cost = Cost.soFar(servers.processes(contender)).since(before);
             costs.merge(contender, cost, Cost::plus);
-            readings.add(contender, "operations/s", result.perSecond(), aims.operations);
-            readings.add(contender, "server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations(), aims.cpu);
-            readings.add(contender, "of it compilers, %", 100 * Math.max(0, cost.compilerShare()), null);
-            readings.add(contender, "compilers, CPU ms", cost.compilerNanos() / 1e6, null);
-            readings.add(contender, "median latency, us", result.latencyMicros(50), aims.latency);
-            readings.add(contender, "p99 latency, us", result.latencyMicros(99), null);
-            readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
-            readings.add(contender, "load generator, % of a core", 100 * result.loaderShare(), null);
-            readings.add(contender, "taken by the host, % of a core", 100.0 * cost.stolenNanos() / cost.nanos(), null);
+            readings.add(contender, "operations/s", result.perSecond());
+            readings.add(contender, "server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations());
+            readings.add(contender, "of it compilers, %", 100 * Math.max(0, cost.compilerShare()));
+            readings.add(contender, "compilers, CPU ms", cost.compilerNanos() / 1e6);
+            readings.add(contender, "median latency, us", result.latencyMicros(50));
+            readings.add(contender, "p99 latency, us", result.latencyMicros(99));
+            readings.add(contender, "p999 latency, us", result.latencyMicros(99.9));
+            readings.add(contender, "load generator, % of a core", 100 * result.loaderShare());
+            readings.add(contender, "taken by the host, % of a core", 100.0 * cost.stolenNanos() / cost.nanos());
             long waiting = waitingCpuNanos(servers.processes(contender)) - waitingBefore;
-            readings.add(contender, "waiting servers, % of a core", 100.0 * waiting / cost.nanos(), null);
+            readings.add(contender, "waiting servers, % of a core", 100.0 * waiting / cost.nanos());
             readings.endRound(contender, others.percentOfCore());
         });
         // Of all rounds together: most have no collection.
-        costs.forEach((contender, cost) ->
-                readings.add(contender, "GC pauses, ms/s", cost.pausedMillisPerSecond(), aims.pauses));
+        costs.forEach((contender, cost) -> readings.add(contender, "GC pauses, ms/s", cost.pausedMillisPerSecond()));
         return readings.figures(name);
     }
 

@@ -15,28 +15,18 @@ final class TrafficEnsembles implements AutoCloseable {
     enum ClientPlacement {
         LEADER,
         FOLLOWER,
-        /** For a load of the first, and its {@link BackgroundClients}. */
-        FOLLOWER_THEN_LEADER,
         ALL
     }
 
     private final Options options;
     private final Map<Contender, BenchedEnsemble> ensembles = new EnumMap<>(Contender.class);
 
-    /** Whether the members speak TLS to each other, which no floor does. */
-    private final boolean encrypted;
-
-    TrafficEnsembles(Options options, boolean encrypted) {
+    TrafficEnsembles(Options options) {
         this.options = options;
-        this.encrypted = encrypted;
     }
 
     Servers through(ClientPlacement entrance) {
         return new Servers() {
-            @Override
-            public List<Contender> contenders() {
-                return encrypted ? options.realServers() : options.servers();
-            }
 
             @Override
             public List<Target> targets(Contender contender) throws IOException {
@@ -44,10 +34,6 @@ final class TrafficEnsembles implements AutoCloseable {
                 return switch (entrance) {
                     case LEADER -> List.of(Target.plain(ensemble.leader().port()));
                     case FOLLOWER -> List.of(Target.plain(ensemble.follower().port()));
-                    case FOLLOWER_THEN_LEADER ->
-                        List.of(
-                                Target.plain(ensemble.follower().port()),
-                                Target.plain(ensemble.leader().port()));
                     case ALL -> ensemble.targets();
                 };
             }
@@ -64,10 +50,6 @@ final class TrafficEnsembles implements AutoCloseable {
         if (ensemble == null) {
             ensemble = new BenchedEnsemble(contender, options);
             ensembles.put(contender, ensemble);
-            if (encrypted) {
-                Encryption encryption = new Encryption(ensemble.members().get(0).directory());
-                ensemble.members().forEach(encryption::configureMember);
-            }
             ensemble.start();
             TrafficServers.fill(ensemble.leader(), TrafficServers.PATHS);
             TrafficServers.warm(ensemble.targets(), Math.min(WARM_NANOS, options.warmNanos()));

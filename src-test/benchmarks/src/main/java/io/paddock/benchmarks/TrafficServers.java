@@ -32,27 +32,9 @@ final class TrafficServers implements Servers, AutoCloseable {
     /** Null until it is needed. */
     private Encryption encryption;
 
-    /** Further lines of their {@code zoo.cfg}, which no floor knows. */
-    private final Map<String, String> settings;
-
     TrafficServers(Options options, boolean encrypted) {
-        this(options, encrypted, Map.of());
-    }
-
-    /** Servers that write an audit log to their console, as both are shipped. */
-    static TrafficServers audited(Options options) {
-        return new TrafficServers(options, false, Map.of("audit.enable", "true"));
-    }
-
-    private TrafficServers(Options options, boolean encrypted, Map<String, String> settings) {
-        this.settings = settings;
         this.options = options;
         this.encrypted = encrypted;
-    }
-
-    @Override
-    public List<Contender> contenders() {
-        return encrypted || !settings.isEmpty() ? options.realServers() : options.servers();
     }
 
     @Override
@@ -76,7 +58,6 @@ final class TrafficServers implements Servers, AutoCloseable {
         if (server == null) {
             server = new BenchedServer(contender, options);
             servers.put(contender, server);
-            settings.forEach(server::config);
             Target target = target(contender, server);
             server.start();
             fill(server, PATHS);

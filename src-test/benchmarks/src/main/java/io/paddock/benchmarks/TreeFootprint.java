@@ -15,7 +15,7 @@ public final class TreeFootprint {
     private TreeFootprint() {}
 
     /** @param args the number of znodes, 1,000,000 by default */
-    public static void main(String[] args) {
+    public static void run(String[] args) {
         int znodes = args.length > 0 ? Integer.parseInt(args[0]) : 1_000_000;
         List<String> paths = new Paths(znodes, 1000).all();
         long before = liveBytes();

@@ -31,14 +31,14 @@ final class WatchMemory implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Path data = LargeData.asSnapshot(options, WATCHES);
         Samples bytes = new Samples();
-        Rounds.alternate(options.realServers(), 1, contender -> {
+        Rounds.alternate(options.servers(), 1, contender -> {
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 Directories.copy(data, server.dataDirectory());
                 server.start();
                 bytes.add(contender, (double) watchBytes(server) / WATCHES);
             }
         });
-        return List.of(bytes.figure(name(), "heap, bytes/watch", Aim.ratioAtMost(0.2)));
+        return List.of(bytes.figure(name(), "heap, bytes/watch"));
     }
 
     private long watchBytes(BenchedServer server) throws IOException {

@@ -23,7 +23,7 @@ final class ZnodeMemory implements Workload {
         Samples excess = new Samples();
         Samples collected = new Samples();
         Samples collectedExcess = new Samples();
-        Rounds.alternate(options.realServers(), 1, contender -> {
+        Rounds.alternate(options.servers(), 1, contender -> {
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 Directories.copy(data, server.dataDirectory());
                 server.start();
@@ -39,11 +39,11 @@ final class ZnodeMemory implements Workload {
             }
         });
         return List.of(
-                live.figure(name(), "live heap, MB", Aim.ratioAtMost(0.5)),
-                perZnode.figure(name(), "live heap, bytes/znode", null),
-                resident.figure(name(), "resident process, MB", null),
-                excess.figure(name(), "(resident - 100 MB) / live heap", Aim.atMost(1.3)),
-                collected.figure(name(), "resident after a full collection, MB", null),
-                collectedExcess.figure(name(), "(that - 100 MB) / live heap", Aim.atMost(1.3)));
+                live.figure(name(), "live heap, MB"),
+                perZnode.figure(name(), "live heap, bytes/znode"),
+                resident.figure(name(), "resident process, MB"),
+                excess.figure(name(), "(resident - 100 MB) / live heap"),
+                collected.figure(name(), "resident after a full collection, MB"),
+                collectedExcess.figure(name(), "(that - 100 MB) / live heap"));
     }
 }

@@ -1,11 +1,8 @@
 /**
- * Figures, and the commands that give them.
+ * Benchmarks that compare Paddock's server with ZooKeeper's. Each server has its own process, with the same JDK, heap, configuration and file system.
+ * {@link TreeBenchmark} and {@link TreeFootprint} measure the tree alone. {@code docs/internals/benchmarks.md} has the methods and the results.
  *
- * <p>{@link ServerBenchmark} runs this server beside Apache's, each in its own process on the same JDK, heap,
- * configuration and file system, and prints both and their ratio. {@link TreeBenchmark}, {@link CodecBenchmark} and {@link
- * TreeFootprint} look at the rooms that decide most of it. What was measured so far, and how to repeat it, is in {@code
- * docs/internals/benchmarks.md}.
- *
- * <p><b>Uses:</b> {@code load}, the server's {@code tree}, {@code txn} and {@code storage}, and the drivers of the tests.
+ * <p><b>Owner:</b> the main thread, unless a class names another. <b>Uses:</b> {@code load}, {@code faultreport}, the server's {@code tree}, {@code txn}
+ * and {@code storage}, both client libraries, and {@code testsupport}.
  */
 package io.paddock.benchmarks;

@@ -26,10 +26,6 @@ import org.apache.curator.retry.RetryOneTime;
  * Acquisitions per second of one lock: Paddock's {@link Lock} beside Curator's {@link InterProcessMutex}. Each contender has its own
  * session and thread, and releases the lock as soon as it has it. The libraries take turns against one server.
  *
- * <pre>
- * java -cp "src-test/benchmarks/target/classes:src-test/benchmarks/target/lib/*" io.paddock.benchmarks.client.LockHandOver
- * </pre>
- *
  * <p>{@code -Dserver=apache} uses ZooKeeper's server instead of Paddock's.
  */
 public final class LockHandOver {
@@ -52,7 +48,7 @@ public final class LockHandOver {
 
     private LockHandOver() {}
 
-    public static void main(String[] args) throws Exception {
+    public static void run() throws Exception {
         // With fsync, the disk limits both libraries. Without it, their own costs show.
         for (String forceSync : List.of("no", "yes")) {
             measure(forceSync);

@@ -34,7 +34,7 @@ public final class MillionChildren {
 
     private MillionChildren() {}
 
-    public static void main(String[] args) throws Exception {
+    public static void run() throws Exception {
         Path directory =
                 Files.createTempDirectory(Installation.repository().resolve("src-test/benchmarks/target"), "children");
         try (ServerProcess server = ServerSetup.of(Installation.paddock(), directory)

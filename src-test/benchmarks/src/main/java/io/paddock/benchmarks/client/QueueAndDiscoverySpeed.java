@@ -37,11 +37,6 @@ import org.apache.curator.x.discovery.details.ServiceCacheListener;
  * Measures queue throughput and service discovery updates of Paddock's and Curator's recipes against one server. The libraries take turns,
  * and a figure is the median of its rounds after one round of warm-up.
  *
- * <pre>
- * java -cp "src-test/benchmarks/target/classes:src-test/benchmarks/target/lib/*" \
- *     io.paddock.benchmarks.client.QueueAndDiscoverySpeed [queue | discovery] [participants ...]
- * </pre>
- *
  * <p>{@code -Dserver=apache} uses a ZooKeeper server. {@code -Drounds}, {@code -Ditems} and {@code -Dupdates} set the length of a run.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A consumer that fails makes the round time out.
@@ -83,12 +78,13 @@ public final class QueueAndDiscoverySpeed {
         this.connectString = connectString;
     }
 
-    public static void main(String[] args) throws Exception {
+    public static void run(String[] args) throws Exception {
         List<String> workloads = args.length == 0 ? List.of("queue", "discovery") : List.of(args[0]);
         List<String> sizes = args.length > 1 ? List.of(args).subList(1, args.length) : List.of("1", "20", "200");
         if (!List.of("queue", "discovery").containsAll(workloads)
                 || !sizes.stream().allMatch(size -> size.matches("[1-9]\\d{0,3}"))) {
-            System.err.println("Usage: QueueAndDiscoverySpeed [queue | discovery] [participants (1 to 9999) ...]");
+            System.err.println(
+                    "Usage: src-test/benchmarks/run recipes [queue | discovery] [participants (1 to 9999) ...]");
             System.exit(2);
         }
         try (ServerProcess server = ServerSetup.of(Installation.underTest(), Files.createTempDirectory("recipe-speed"))

@@ -42,7 +42,7 @@ import org.HdrHistogram.Histogram;
  * Generates logs, starts a server with a small heap on them, and searches all of them through the AdminServer. Meanwhile another client alternates
  * reads and writes, with a pause of 1 ms.
  *
- * <p>Usage: {@code HistoryBenchmark [TRANSACTIONS [ROUNDS]]}. Ten million transactions take 1.4 GB in the temporary directory.
+ * <p>Usage: {@code src-test/benchmarks/run history [TRANSACTIONS [ROUNDS]]}. Ten million transactions take 1.4 GB in the temporary directory.
  */
 public final class HistoryBenchmark {
 
@@ -61,7 +61,7 @@ public final class HistoryBenchmark {
 
     private HistoryBenchmark() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void run(String[] args) throws IOException {
         int transactions = args.length > 0 ? Integer.parseInt(args[0]) : 10_000_000;
         int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
         Path directory = Files.createTempDirectory("history-benchmark");

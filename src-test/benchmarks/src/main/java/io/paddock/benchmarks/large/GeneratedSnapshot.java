@@ -18,8 +18,6 @@ import java.util.zip.CRC32;
  *
  * <p>A tenth of the leaves are children of {@link #WIDE_PARENT}. The others are in groups of {@link #GROUP_SIZE} below {@code /g}. A leaf has a name of 24
  * bytes, 46 bytes of data and the open ACL. All zxids are in epoch 0, so an ensemble needs no epoch files.
- *
- * <p>Usage: {@code GeneratedSnapshot DATA_DIR LEAVES [--unordered]}
  */
 public final class GeneratedSnapshot {
 
@@ -34,11 +32,7 @@ public final class GeneratedSnapshot {
     private static final long READ_ACL = 1;
     private static final byte[] EMPTY = {};
 
-    /** A prime above every int, so multiplying by it permutes the numbers below any count. */
-    private static final long PERMUTING_PRIME = 2_654_435_761L;
-
     private final OutputStream file;
-    private final boolean unordered;
     private final ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
     private final ByteBuffer digestedStat = ByteBuffer.allocate(60);
     private final Adler32 checksum = new Adler32();
@@ -47,27 +41,12 @@ public final class GeneratedSnapshot {
     private long treeDigest;
     private long lastZxid;
 
-    private GeneratedSnapshot(OutputStream file, boolean unordered) {
+    private GeneratedSnapshot(OutputStream file) {
         this.file = file;
-        this.unordered = unordered;
-    }
-
-    public static void main(String[] args) throws IOException {
-        boolean unordered = args.length == 3 && args[2].equals("--unordered");
-        if (args.length != 2 && !unordered) {
-            System.err.println("Usage: GeneratedSnapshot DATA_DIR LEAVES [--unordered]");
-            System.exit(2);
-        }
-        System.out.println(write(Path.of(args[0]), Integer.parseInt(args[1]), unordered));
     }
 
     /** Writes the snapshot into {@code dataDir/version-2}, and returns the file. */
     public static Path write(Path dataDir, int leaves) throws IOException {
-        return write(dataDir, leaves, false);
-    }
-
-    /** As {@link #write(Path, int)}. If {@code unordered}, siblings are not in the order of their creation, as in ZooKeeper's snapshots. */
-    public static Path write(Path dataDir, int leaves, boolean unordered) throws IOException {
         if (leaves < 0) {
             throw new IllegalArgumentException("The number of leaves is " + leaves + "; expected 0 or more");
         }
@@ -75,7 +54,7 @@ public final class GeneratedSnapshot {
         Path unfinished = directory.resolve("generating");
         long zxid;
         try (OutputStream file = Files.newOutputStream(unfinished)) {
-            zxid = new GeneratedSnapshot(file, unordered).writeAll(leaves);
+            zxid = new GeneratedSnapshot(file).writeAll(leaves);
         }
         return Files.move(
                 unfinished, directory.resolve("snapshot." + Long.toHexString(zxid)), StandardCopyOption.ATOMIC_MOVE);
@@ -160,8 +139,7 @@ public final class GeneratedSnapshot {
         node(parent.getBytes(US_ASCII), EMPTY, parentZxid, count, lastZxid);
         byte[] path = leafPath(parent);
         byte[] data = new byte[DATA_BYTES];
-        for (int i = 0; i < count; i++) {
-            int child = unordered ? (int) (i * PERMUTING_PRIME % count) : i;
+        for (int child = 0; child < count; child++) {
             setNumber(path, first + child);
             random.nextBytes(data);
             long czxid = parentZxid + 1 + child;

@@ -18,7 +18,7 @@ public final class LargeTreeBenchmark {
 
     private LargeTreeBenchmark() {}
 
-    public static void main(String[] args) throws IOException, InterruptedException {
+    public static void run(String[] args) throws IOException, InterruptedException {
         Settings settings;
         try {
             settings = Settings.parse(args);

@@ -25,7 +25,7 @@ record Settings(
         Path cache) {
 
     static final String USAGE = """
-            Usage: LargeTreeBenchmark [options] column ...
+            Usage: src-test/benchmarks/run large-tree [options] column ...
 
             Columns of three servers:
               apache   ZooKeeper with --znodes and --apache-heap

@@ -4,10 +4,6 @@ import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
-import io.paddock.common.protocol.AddWatch;
-import io.paddock.common.protocol.AddWatchMode;
-import io.paddock.common.protocol.Auth;
-import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.Create;
@@ -16,18 +12,10 @@ import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
-import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.Multi;
-import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
-import io.paddock.common.protocol.SetWatches;
-import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -59,11 +47,6 @@ public final class Frames {
         return request(new GetData(Path.of(path), false));
     }
 
-    public static byte[] getDataOfAll(Stream<String> paths) {
-        return request(new MultiRead(paths.<ClientRequest>map(path -> new GetData(Path.of(path), false))
-                .toList()));
-    }
-
     public static byte[] exists(String path, boolean watch) {
         return request(new Exists(Path.of(path), watch));
     }
@@ -74,37 +57,6 @@ public final class Frames {
 
     public static byte[] getChildrenWithStat(String path) {
         return request(new GetChildren2(Path.of(path), false));
-    }
-
-    public static byte[] watchRecursively(String path) {
-        return request(new AddWatch(Path.of(path), AddWatchMode.PERSISTENT_RECURSIVE));
-    }
-
-    /** As a client that has come back, and has missed nothing. */
-    public static byte[] watchAgain(Stream<String> paths) {
-        List<Path> data = paths.map(Path::of).toList();
-        return request(
-                new SetWatches(OpCode.SET_WATCHES, Long.MAX_VALUE, data, List.of(), List.of(), List.of(), List.of()));
-    }
-
-    /** A recursive watch, as Paddock's client sets it again: it asks for all that has happened there. Apache's server passes over that. */
-    public static byte[] watchBelowAgain(String path) {
-        List<Path> none = List.of();
-        return request(new SetWatches(OpCode.SET_WATCHES2, 0, none, none, none, none, List.of(Path.of(path)), 0));
-    }
-
-    /** Two frames. The login keeps the xid of logins: Apache's server answers it out of turn. */
-    public static byte[] withLoginBehind(byte[] frame, String userAndPassword) {
-        byte[] login = request(new Auth(0, "digest", userAndPassword.getBytes(StandardCharsets.UTF_8)));
-        return ByteBuffer.allocate(frame.length + login.length)
-                .put(frame)
-                .put(login)
-                .putInt(frame.length + XID_AT, RequestHeader.AUTH_XID)
-                .array();
-    }
-
-    public static byte[] sync(String path) {
-        return request(new Sync(Path.of(path)));
     }
 
     public static byte[] setData(String path, byte[] data) {
@@ -128,17 +80,6 @@ public final class Frames {
                 new Create(OpCode.CREATE2, Path.of(prefix), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL));
     }
 
-    /** One multi of all four kinds of operations; what it creates is an ephemeral. */
-    public static byte[] replacePart(
-            String checked, String created, String written, List<String> deleted, byte[] data) {
-        List<ClientRequest> ops = new ArrayList<>();
-        ops.add(new CheckVersion(Path.of(checked), 0));
-        ops.add(new Create(OpCode.CREATE, Path.of(created), data, Acl.OPEN, CreateMode.EPHEMERAL));
-        ops.add(new SetData(Path.of(written), data, -1));
-        deleted.forEach(path -> ops.add(new Delete(Path.of(path), -1)));
-        return request(new Multi(ops));
-    }
-
     public static byte[] create(String path, byte[] data) {
         return create(path, data, Acl.OPEN);
     }
@@ -155,10 +96,6 @@ public final class Frames {
         return request(new Create(OpCode.CREATE, Path.of(path), data, acl, CreateMode.EPHEMERAL));
     }
 
-    public static byte[] getEphemerals(String prefix) {
-        return request(new GetEphemerals(Path.of(prefix)));
-    }
-
     /** With the xid of pings. */
     static byte[] ping() {
         WireOutput out = new WireOutput().int32(0);
@@ -171,32 +108,6 @@ public final class Frames {
         return request(new Multi(paths.<ClientRequest>map(
                         path -> new Create(OpCode.CREATE, Path.of(path), data, Acl.OPEN, CreateMode.PERSISTENT))
                 .toList()));
-    }
-
-    /** One multi. */
-    public static byte[] createContainers(Stream<String> paths) {
-        return request(new Multi(paths.<ClientRequest>map(path ->
-                        new Create(OpCode.CREATE_CONTAINER, Path.of(path), new byte[0], Acl.OPEN, CreateMode.CONTAINER))
-                .toList()));
-    }
-
-    /** One multi. */
-    public static byte[] createSequentialEphemerals(String prefix, int count) {
-        Create create =
-                new Create(OpCode.CREATE, Path.of(prefix), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL);
-        return request(new Multi(Collections.nCopies(count, create)));
-    }
-
-    /** One multi. */
-    public static byte[] setDataOfAll(Stream<String> paths, byte[] data) {
-        return request(new Multi(paths.<ClientRequest>map(path -> new SetData(Path.of(path), data, -1))
-                .toList()));
-    }
-
-    /** One multi. */
-    public static byte[] deleteAll(Stream<String> paths) {
-        return request(new Multi(
-                paths.<ClientRequest>map(path -> new Delete(Path.of(path), -1)).toList()));
     }
 
     private static byte[] request(ClientRequest request) {

@@ -1,9 +1,11 @@
 package io.paddock.benchmarks.load;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.wire.WireInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
@@ -63,11 +65,6 @@ public final class PingingSessions implements AutoCloseable {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
         }
-    }
-
-    /** Connect requests that have been answered since the start. */
-    public int answers() {
-        return answers.get();
     }
 
     /** Sessions that were gone when their client came back. */
@@ -218,5 +215,13 @@ public final class PingingSessions implements AutoCloseable {
                 disconnect();
             }
         }
+    }
+
+    /** Returns 20,000, or fewer if the limit on open files leaves less than 200 for other uses. */
+    public static int countMax() {
+        long openFilesMax = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
+        return (int) Math.min(20_000, openFilesMax - 200);
     }
 }

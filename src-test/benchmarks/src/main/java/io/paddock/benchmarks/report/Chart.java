@@ -44,9 +44,9 @@ public final class Chart {
 
     private Chart() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void run(String[] args) throws IOException {
         if (args.length != 2) {
-            System.err.println("Usage: Chart RESULTS SVG");
+            System.err.println("Usage: src-test/benchmarks/run chart RESULTS SVG");
             System.exit(2);
         }
         Map<String, Rates> results = Rates.read(Path.of(args[0]), "Apache");

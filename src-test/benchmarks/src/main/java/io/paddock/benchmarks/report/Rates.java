@@ -34,8 +34,8 @@ record Rates(Rate paddock, Rate baseline) {
             }
         }
         if (rates.isEmpty()) {
-            throw new IOException(
-                    file + " has no rates of Paddock and " + baseline + "; run ServerBenchmark --markdown with both");
+            throw new IOException(file + " has no rates of Paddock and " + baseline
+                    + "; run the server benchmark with --markdown and both servers");
         }
         return rates;
     }

@@ -18,9 +18,9 @@ public final class ReleaseComparison {
 
     private ReleaseComparison() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void run(String[] args) throws IOException {
         if (args.length != 1) {
-            System.err.println("Usage: ReleaseComparison RESULTS");
+            System.err.println("Usage: src-test/benchmarks/run judge-release RESULTS");
             System.exit(2);
         }
         Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);

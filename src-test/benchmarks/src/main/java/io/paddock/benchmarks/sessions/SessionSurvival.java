@@ -16,7 +16,7 @@ public final class SessionSurvival {
     private SessionSurvival() {}
 
     /** Takes the directory for the servers, and the name of the fault. */
-    public static void main(String[] args) throws Exception {
+    public static void run(String[] args) throws Exception {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));

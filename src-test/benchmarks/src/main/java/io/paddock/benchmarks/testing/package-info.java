@@ -1,2 +1,0 @@
-/** Compares Paddock's test servers with Curator's. */
-package io.paddock.benchmarks.testing;
