@@ -2,13 +2,10 @@ package io.paddock.server.journal;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.paddock.server.json.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A parsed JSON object. Each accessor throws {@link IllegalArgumentException} if its field is missing or has another type. */
-record JsonObject(Map<String, Object> values) {
+record JsonObject(Map<?, ?> values) {
 
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final int DEPTH_MAX = 8;
@@ -25,11 +22,12 @@ record JsonObject(Map<String, Object> values) {
     private static final long MS_MAX = 1L << 47;
 
     static JsonObject parse(byte[] bytes, int from, int length) {
-        try (JsonParser parser = FACTORY.createParser(bytes, from, length)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("the text is not a JSON object");
-            }
-            return (JsonObject) value(parser, 0);
+        try {
+            return new JsonObject(JsonReader.parse(bytes, from, length, DEPTH_MAX));
+        } catch (JsonReader.NotAnObject e) {
+            throw new IllegalArgumentException("the text is not a JSON object", e);
+        } catch (JsonReader.TooDeep e) {
+            throw new IllegalArgumentException("the JSON text is incomplete or nested too deeply", e);
         } catch (IOException malformed) {
             throw new IllegalArgumentException("the text is not valid JSON", malformed);
         }
@@ -42,33 +40,6 @@ record JsonObject(Map<String, Object> values) {
             throw new IllegalArgumentException(response.text("error"));
         }
         return response;
-    }
-
-    private static Object value(JsonParser parser, int depth) throws IOException {
-        if (depth > DEPTH_MAX || parser.currentToken() == null) {
-            throw new IllegalArgumentException("the JSON text is incomplete or nested too deeply");
-        }
-        if (parser.currentToken() == JsonToken.START_OBJECT) {
-            Map<String, Object> fields = new HashMap<>();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-                parser.nextToken();
-                fields.put(name, value(parser, depth + 1));
-            }
-            return new JsonObject(fields);
-        } else if (parser.currentToken() == JsonToken.START_ARRAY) {
-            List<Object> elements = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                elements.add(value(parser, depth + 1));
-            }
-            return elements;
-        }
-        return switch (parser.currentToken()) {
-            case VALUE_STRING -> parser.getText();
-            case VALUE_NUMBER_INT -> Long.valueOf(parser.getLongValue());
-            case VALUE_NUMBER_FLOAT -> Double.valueOf(parser.getDoubleValue());
-            case VALUE_TRUE, VALUE_FALSE -> Boolean.valueOf(parser.getBooleanValue());
-            default -> null;
-        };
     }
 
     /** Writes one line of UTF-8. The values are strings, numbers, booleans, null and lists of these. */
@@ -143,7 +114,7 @@ record JsonObject(Map<String, Object> values) {
     }
 
     List<JsonObject> objects(String name) {
-        return list(JsonObject.class, name);
+        return list(Map.class, name).stream().map(JsonObject::new).toList();
     }
 
     private <T> List<T> list(Class<T> type, String name) {

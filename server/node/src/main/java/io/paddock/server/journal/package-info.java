@@ -5,6 +5,6 @@
  * files. {@link io.paddock.server.journal.JournalReader} reads them, also in tools. No decision of the server depends on the journal, so it
  * may lose events. It records each loss.
  *
- * <p><b>Owner:</b> the thread {@code paddock-journal}. <b>Uses:</b> {@code session}, for the causes of disconnections.
+ * <p><b>Owner:</b> the thread {@code paddock-journal}. <b>Uses:</b> {@code session}, for the causes of disconnections, and {@code json}.
  */
 package io.paddock.server.journal;

@@ -3,6 +3,7 @@ package io.paddock.server.remote;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.paddock.common.protocol.AdminRequest;
 import io.paddock.server.admin.status.StatusParser;
+import io.paddock.server.json.JsonReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,7 +76,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
     /** Passes each JSON object of the response to the handler as it arrives. Throws if the response is truncated. */
     public void stream(String command, Map<String, String> parameters, RecordHandler handler) throws IOException {
         try (InputStream body = open(command, parameters)) {
-            JsonReader reader = new JsonReader(body, RECORD_BYTES_MAX);
+            JsonReader reader = JsonReader.of(body, RECORD_BYTES_MAX);
             Map<String, Object> fields = next(reader, command);
             while (fields != null && handler.accept(fields)) {
                 fields = next(reader, command);
@@ -187,7 +188,8 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
     /** Parses and closes the body. Returns an empty map if the body is not JSON. */
     private Map<String, Object> fieldsOf(InputStream body, String command) throws IOException {
         try (body) {
-            return Objects.requireNonNullElse(new JsonReader(withDeadline(body), RESPONSE_BYTES_MAX).next(), Map.of());
+            return Objects.requireNonNullElse(
+                    JsonReader.of(withDeadline(body), RESPONSE_BYTES_MAX).next(), Map.of());
         } catch (JsonProcessingException notJson) {
             return Map.of();
         } catch (IOException e) {

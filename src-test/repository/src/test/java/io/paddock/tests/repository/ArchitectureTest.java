@@ -75,7 +75,8 @@ class ArchitectureTest {
             tls        -> metrics
             clientport -> flow replica session serving access auth tls buffers descriptors config metrics
             peerport   -> space zab election ensemble storage auth tls buffers descriptors config metrics
-            journal    -> session
+            json       ->
+            journal    -> session json
             admin      -> access policy read journal storage tree space export ensemble zab replica session.password tls descriptors config metrics
             export     -> tree
             """;
@@ -83,7 +84,7 @@ class ArchitectureTest {
     private static final String TOOLS = """
             toolkit -> storage tree txn
             backup  -> storage tree txn export
-            remote  -> admin config ensemble runtime zab
+            remote  -> admin config ensemble json runtime zab
             """;
 
     /** They may use whatever their module can see. */
