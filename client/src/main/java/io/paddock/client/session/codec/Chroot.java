@@ -1,6 +1,5 @@
 package io.paddock.client.session.codec;
 
-import io.paddock.client.Client;
 import io.paddock.common.Path;
 
 /**
@@ -9,6 +8,9 @@ import io.paddock.common.Path;
  * @param prefix a valid path, or {@code ""}
  */
 public record Chroot(String prefix) {
+
+    /** The same as {@code Client.CONFIG_PATH}. The client's exceptions depend on this class, so it must not depend on {@code Client}. */
+    private static final String CONFIG_PATH = "/zookeeper/config";
 
     /**
      * The path to send.
@@ -59,7 +61,7 @@ public record Chroot(String prefix) {
         if (path.length() == prefix.length()) {
             return "/";
         }
-        boolean below = path.charAt(prefix.length()) == '/' && !path.equals(Client.CONFIG_PATH);
+        boolean below = path.charAt(prefix.length()) == '/' && !path.equals(CONFIG_PATH);
         return below ? path.substring(prefix.length()) : path;
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.client.session.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.client.Client;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +21,7 @@ class ChrootTest {
     @ParameterizedTest(name = "chroot {0}: {1} is told as {2}")
     @CsvSource({
         "/app,/zookeeper/config,/zookeeper/config",
-        "/zookeeper,/zookeeper/config,/zookeeper/config",
+        "/zookeeper," + Client.CONFIG_PATH + "," + Client.CONFIG_PATH,
         "/app,/application,/application"
     })
     void whatIsNotBelowTheChrootKeepsItsPath(String prefix, String server, String client) {
