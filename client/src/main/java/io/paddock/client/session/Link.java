@@ -291,7 +291,7 @@ final class Link implements FrameListener {
                 phase = Phase.OPEN;
                 session.onConnectResponse(this, response, lastSentMs);
             } else if (phase == Phase.LOGIN) {
-                session.onConfirmed(lastSentMs);
+                session.status().onConfirmed(lastSentMs);
                 frame.int32();
                 frame.int64();
                 login.onReply(
@@ -357,7 +357,7 @@ final class Link implements FrameListener {
             return;
         }
         if (xid != RequestHeader.AUTH_XID && xid != WriteTracking.CLOSING_XID) {
-            session.onServed();
+            session.status().onServed();
         }
         switch (xid) {
             case ReplyHeader.NOTIFICATION_XID -> session.watches().onEvent(WatcherEvent.read(frame), zxid);
@@ -365,12 +365,13 @@ final class Link implements FrameListener {
             case RequestHeader.PING_XID -> {
                 session.ledger().onResponse(xid, OpCode.PING, zxid);
                 if (!pingsSentMs.isEmpty()) {
-                    session.onConfirmed(pingsSentMs.remove());
+                    session.status().onConfirmed(pingsSentMs.remove());
                 }
             }
             case RequestHeader.AUTH_XID -> onAuthReply(code, frame);
             case RequestHeader.SET_WATCHES_XID ->
-                session.onWatchesSet(code, code == 0 && frame.remaining() >= Integer.BYTES && frame.int32() == 1);
+                session.watches()
+                        .onWatchesSet(code, code == 0 && frame.remaining() >= Integer.BYTES && frame.int32() == 1);
             default -> {
                 settle(oldest(xid, zxid), code, zxid, frame);
                 closeIfDrained();
@@ -384,7 +385,7 @@ final class Link implements FrameListener {
             throw new MalformedRecord("a reply with xid " + xid + " came where "
                     + (call == null ? "none" : "xid " + call.xid) + " was expected");
         }
-        session.onConfirmed(call.sentMs);
+        session.status().onConfirmed(call.sentMs);
         session.ledger().onResponse(xid, call.request().op(), zxid);
         return pending.remove();
     }

@@ -3,14 +3,11 @@ package io.paddock.client.session;
 import io.paddock.client.ClientException;
 import io.paddock.client.ClientOptions;
 import io.paddock.client.ConnectString;
-import io.paddock.client.DidNotHappenException;
 import io.paddock.client.SessionInfo;
-import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
 import io.paddock.client.Watcher;
 import io.paddock.client.session.callback.CallbackFuture;
 import io.paddock.client.session.callback.CallbackQueue;
-import io.paddock.client.session.callback.ConnectionWaiters;
 import io.paddock.client.session.codec.Chroot;
 import io.paddock.client.transport.ClientLoop;
 import io.paddock.client.transport.SharedLoop;
@@ -22,20 +19,17 @@ import io.paddock.common.protocol.WatchType;
 import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import javax.security.auth.login.LoginException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the lifecycle of a client's session: its states, its expiry and its end. The {@link Connector} chooses the server, and the
- * {@link Dispatcher} sends the requests.
+ * Manages the lifecycle of a client's session: it decides when the session connects, expires and ends. Owned by the I/O thread, except where
+ * a comment says otherwise.
  *
- * <p>Owned by the I/O thread, except where a comment says otherwise.
+ * <p>The {@link Connector} chooses the server, and the {@link Dispatcher} sends the requests. The {@link SessionInbox} receives work from
+ * other threads, and the {@link SessionStatus} publishes the state to them.
  */
 final class Session {
 
@@ -55,37 +49,13 @@ final class Session {
     private final Connector connector;
     private final SessionWatches watches;
     private final Dispatcher dispatcher;
-    private final ConnectionWaiters connectionWaiters;
-
-    /** Used by any thread. */
-    private final Outbox outbox = new Outbox();
-
-    /** Used by any thread. */
-    private final List<SessionListener> listeners;
-
-    /** Written by the I/O thread, read by any thread. */
-    private volatile SessionState state = SessionState.CONNECTING;
-
-    /** The time, by {@link #nowMs}, until which the session is known to be alive. Written by the I/O thread, read by any thread. */
-    private volatile long confirmedUntilMs;
-
+    private final SessionStatus status;
+    private final SessionInbox inbox;
+    private final SessionAuthentication authentication;
     private final SessionIdentity identity;
     private final Silence silence;
     private final Ticker ticker;
     private final ConnectFailures connectFailures = new ConnectFailures(LOG::warn);
-
-    /** The state that the session enters when the server first responds on the open connection; null if no such change is pending. */
-    private SessionState stateWhenServed;
-
-    /** True once SASL authentication has succeeded. */
-    private boolean loggedIn;
-
-    /** True if the recipes were last notified that the session is unconfirmed, although its connection is open. */
-    private boolean reportedUnconfirmed;
-
-    private boolean over;
-    /** Why the session has ended. Written by the I/O thread before {@link #state}, read by any thread. */
-    private volatile String endReason;
 
     private boolean abandoned;
     private Call<Void> closing;
@@ -106,21 +76,22 @@ final class Session {
                 loop.workerPool(),
                 steps);
         this.watches = new SessionWatches(chroot, callbacks, steps);
-        this.listeners = new CopyOnWriteArrayList<>(options.listeners());
         this.identity = new SessionIdentity(options);
         this.silence = new Silence(identity);
         this.ticker = new Ticker(loop.executor(), this::onTick);
-        this.connectionWaiters = new ConnectionWaiters(callbacks);
+        this.status = new SessionStatus(identity, options.listeners(), callbacks, steps);
+        this.authentication = new SessionAuthentication(options.sasl(), loop);
         this.connector = new Connector(this, options, identity);
         this.dispatcher = new Dispatcher(options, loop.executor(), callbacks, watches);
         this.end = new SessionEnd(loop, callbacks, steps, this::endWithLoop);
+        this.inbox = new SessionInbox(loop.executor(), dispatcher, status, end);
     }
 
     /** Starts to connect. Called by the thread that created the session. */
     void start() {
-        execute(() -> {
+        inbox.execute(() -> {
             end.join();
-            if (!over) {
+            if (!status.isOver()) {
                 silence.heardAt(nowMs());
                 ticker.set(identity.timeoutMs());
                 connector.attempt();
@@ -146,8 +117,12 @@ final class Session {
         return callbacks;
     }
 
-    SessionState state() {
-        return state;
+    SessionStatus status() {
+        return status;
+    }
+
+    SessionInbox inbox() {
+        return inbox;
     }
 
     CallbackQueue steps() {
@@ -156,26 +131,14 @@ final class Session {
 
     /** Runs the task in the application's callback queue, after the callbacks that are already queued. */
     void callBack(Runnable task) {
-        execute(() -> {
+        inbox.execute(() -> {
             callbacks.add(task::run);
             callbacks.publish();
         });
     }
 
-    /**
-     * Returns whether a server has confirmed the session recently. The calling thread reads the clock, so the result is correct even if the
-     * I/O thread is blocked.
-     */
-    boolean isConfirmed() {
-        return nowMs() - confirmedUntilMs <= 0;
-    }
-
     SessionInfo info() {
         return identity.info();
-    }
-
-    List<SessionListener> listeners() {
-        return listeners;
     }
 
     boolean serverLacks(OpCode op) {
@@ -186,39 +149,19 @@ final class Session {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Passes a call to the I/O thread. */
-    void submit(Call<?> call) {
-        if (outbox.push(call)) {
-            try {
-                loop.executor().execute(this::acceptAll);
-            } catch (RejectedExecutionException e) {
-                failAllWithoutLoop();
-            }
-        }
-    }
-
     /** Completes when connected, or fails when the session ends. */
     CallbackFuture<Void> connected() {
         CallbackFuture<Void> future = new CallbackFuture<>(callbacks);
-        execute(() -> {
-            if (over) {
-                future.completeExceptionally(ended());
-            } else if (state.isConnected()) {
-                callbacks.add(() -> future.complete(null));
-                callbacks.publish();
-            } else {
-                connectionWaiters.add(future);
-            }
-        });
+        inbox.execute(() -> status.completeWhenConnected(future));
         return future;
     }
 
     /** Removes watches locally, without a request to the server. Fails with the given exception if there are no such watches. */
     CallbackFuture<Void> forgetWatches(String path, WatchType type, ClientException noWatchesFailure) {
         CallbackFuture<Void> future = new CallbackFuture<>(callbacks);
-        execute(() -> {
-            if (over) {
-                future.completeExceptionally(ended());
+        inbox.execute(() -> {
+            if (status.isOver()) {
+                future.completeExceptionally(status.endFailure());
                 return;
             }
             boolean removed = watches.removeAll(path, type);
@@ -236,15 +179,15 @@ final class Session {
 
     /** Removes one one-shot watcher locally, without a request to the server. */
     void forgetWatcher(String path, Watcher watcher) {
-        execute(() -> watches.table().forget(path, watcher));
+        inbox.execute(() -> watches.table().forget(path, watcher));
     }
 
     void updateServers(ConnectString update) {
-        execute(() -> connector.updateServers(update));
+        inbox.execute(() -> connector.updateServers(update));
     }
 
     void followMembers(ConnectString members) {
-        execute(() -> connector.followMembers(members));
+        inbox.execute(() -> connector.followMembers(members));
     }
 
     SessionEnd end() {
@@ -253,9 +196,9 @@ final class Session {
 
     /** Closes the client without closing the session. The server expires the session after its timeout. */
     void abandon(Runnable done) {
-        execute(() -> {
+        inbox.execute(() -> {
             abandoned = true;
-            if (over) {
+            if (status.isOver()) {
                 callbacks.add(done::run);
             } else {
                 reportClosed = done;
@@ -265,52 +208,7 @@ final class Session {
         });
     }
 
-    private void execute(Runnable task) {
-        try {
-            loop.executor().execute(task);
-        } catch (RejectedExecutionException e) {
-            runWithoutLoop(task);
-        }
-    }
-
-    /**
-     * Runs the task on the calling thread, because the loop has terminated. The loop has closed every session that started on it. A session
-     * that never started is closed here.
-     */
-    private synchronized void runWithoutLoop(Runnable task) {
-        if (!over) {
-            over = true;
-            state = SessionState.CLOSED;
-            end.leave();
-        }
-        task.run();
-    }
-
-    /** Fails the calls in the outbox on the calling thread, because the loop has terminated and cannot do so. */
-    private synchronized void failAllWithoutLoop() {
-        for (Call<?> call = outbox.takeAll(); call != null; call = call.next) {
-            var unused = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
-        }
-    }
-
     // ---- Requests.
-
-    private void acceptAll() {
-        long nowMs = nowMs();
-        Call<?> call = outbox.takeAll();
-        while (call != null) {
-            Call<?> following = call.next;
-            call.next = null;
-            call.onAccepted();
-            if (over) {
-                call.settleUnsent(endError(state), whyOver());
-            } else {
-                dispatcher.accept(call, nowMs);
-            }
-            call = following;
-        }
-        dispatcher.pump();
-    }
 
     WriteLedger<Call<?>> ledger() {
         return dispatcher.ledger();
@@ -335,41 +233,12 @@ final class Session {
         }
     }
 
-    /**
-     * Called when a server has responded to a request that was sent at {@code sentMs}. The time of the response proves nothing, because the
-     * response may have waited in a buffer while this process was paused.
-     */
-    void onConfirmed(long sentMs) {
-        long untilMs = sentMs + identity.timeoutMs() * 2L / 3;
-        if (untilMs - confirmedUntilMs > 0) {
-            confirmedUntilMs = untilMs;
-        }
-    }
-
     void onZxid(long zxid) {
         identity.onZxid(zxid);
     }
 
-    // ---- Watches.
-
     SessionWatches watches() {
         return watches;
-    }
-
-    void onWatchesSet(int code, boolean nothingMissed) {
-        if (code == ErrorCode.QUOTA_EXCEEDED.code()) {
-            // The server closes the connection, and the next connection restores all watches.
-            LOG.warn(
-                    "The server has no memory for this session's watches (maxClientStateBytes); the client reconnects.");
-            return;
-        }
-        watches.onReset(nothingMissed);
-        if (code == ErrorCode.NO_AUTH.code()) {
-            LOG.warn("The server's access policy has dropped watch events; the watchers get EVENTS_MISSED.");
-            watches.onEventsLost();
-        } else if (code != 0) {
-            LOG.warn("The server failed to restore the watches (error {}); events will be missed.", code);
-        }
     }
 
     // ---- The connection.
@@ -393,20 +262,14 @@ final class Session {
             return;
         }
         identity.onConnected(response, from.address());
-        confirmedUntilMs = requestSentMs;
-        onConfirmed(requestSentMs);
-        if (options.sasl() == null) {
-            onReady(from, response);
-        } else {
-            from.logIn(options.sasl(), () -> onReady(from, response));
-        }
+        status.onAccepted(requestSentMs);
+        authentication.authenticate(from, () -> onReady(from, response));
     }
 
     private void onReady(Link from, ConnectResponse response) {
         silence.onConnected(nowMs());
         connectFailures.clear();
         connector.onConnected(response.readOnly());
-        loggedIn = options.sasl() != null;
         ticker.set(identity.timeoutMs());
         LOG.info(
                 "Connected to {}: session {}, timeout {} ms{}.",
@@ -415,22 +278,11 @@ final class Session {
                 identity.timeoutMs(),
                 response.readOnly() ? ", read-only" : "");
         dispatcher.onConnected(from, identity.lastZxid());
-        stateWhenServed = response.readOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED;
+        status.enterWhenServed(response.readOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
         if (!watches.areBeingRestored()) {
-            onServed();
+            status.onServed();
         }
         dispatcher.pump();
-    }
-
-    /**
-     * A server with a slow disk may restore the watches seconds after its connect response. Until then, the holder of a lock would not
-     * learn that its znode is gone. A session with watches therefore counts as connected only after its first response or event.
-     */
-    void onServed() {
-        if (stateWhenServed != null) {
-            setState(stateWhenServed);
-            connectionWaiters.connected();
-        }
     }
 
     void onBurstEnd() {
@@ -443,7 +295,7 @@ final class Session {
         }
         dispatcher.onDisconnected(
                 from, ErrorCode.CONNECTION_LOSS, "the connection to " + from.server() + " broke: " + why);
-        if (over) {
+        if (status.isOver()) {
             return;
         }
         if (closing != null) {
@@ -457,7 +309,7 @@ final class Session {
                     from.server(),
                     why,
                     identity.name());
-            setState(SessionState.CONNECTING);
+            status.enter(SessionState.CONNECTING);
         } else {
             silence.onAttemptFailed();
             LOG.debug("No connection to {}: {}.", from.server(), why);
@@ -500,7 +352,7 @@ final class Session {
      * it may succeed again when the KDC recovers, or on another server.
      */
     void onLoginRefused(Link from, String why) {
-        if (loggedIn) {
+        if (authentication.hasSucceeded()) {
             from.close(why);
             return;
         }
@@ -512,7 +364,7 @@ final class Session {
 
     private void onTick() {
         long nowMs = nowMs();
-        renewTicketIfDue();
+        authentication.renewTicketIfDue();
         if (callbacks.isStuck(nowMs) && callbacks.isExecutorEnded()) {
             callbacks.rescue();
         }
@@ -521,41 +373,12 @@ final class Session {
         }
         if (!connector.isOpen()) {
             dispatcher.failOverdue(nowMs, connector.lastFailure());
-            if (!over) {
+            if (!status.isOver()) {
                 expireIfTooLate();
             }
         }
-        reportConfirmationChange();
+        status.reportConfirmationChange();
         callbacks.publish();
-    }
-
-    /**
-     * Notifies the recipes when the session becomes unconfirmed, and when it is confirmed again. Events and late responses keep a
-     * connection open, but do not show that the server receives the client's requests. Closing the connection instead would fail the
-     * requests of a client that merely has a long pipeline.
-     */
-    private void reportConfirmationChange() {
-        if (state.isConnected() && reportedUnconfirmed == isConfirmed()) {
-            reportedUnconfirmed = !reportedUnconfirmed;
-            SessionState reported = reportedUnconfirmed ? SessionState.CONNECTING : state;
-            for (SessionListener listener : listeners) {
-                if (listener instanceof RecipeListener) {
-                    steps.add(() -> listener.onSession(reported));
-                }
-            }
-        }
-    }
-
-    private void renewTicketIfDue() {
-        if (loggedIn && options.sasl().isStale()) {
-            loop.connectingPool().execute(() -> {
-                try {
-                    options.sasl().keepFresh();
-                } catch (LoginException refused) {
-                    LOG.warn("Authentication may fail on the next connection. {}", refused.getMessage());
-                }
-            });
-        }
     }
 
     private boolean expireIfTooLate() {
@@ -580,8 +403,8 @@ final class Session {
         watches.endOneShot();
         identity.forget();
         silence.onRenewing(nowMs());
-        setState(SessionState.EXPIRED);
-        setState(SessionState.CONNECTING);
+        status.enter(SessionState.EXPIRED);
+        status.enter(SessionState.CONNECTING);
         connector.attemptLater(false);
         callbacks.publish();
     }
@@ -593,24 +416,22 @@ final class Session {
     }
 
     private void finish(SessionState last, String why) {
-        if (over) {
+        if (status.isOver()) {
             return;
         }
-        over = true;
-        endReason = why;
+        status.markOver(why);
         ticker.stop();
         cancel(closeTimeout);
         dropLink();
-        dispatcher.failAll(endError(last), why);
+        dispatcher.failAll(SessionStatus.endError(last), why);
         watches.endAll();
-        setState(last);
-        connectionWaiters.ended(this::ended);
+        status.enterLast(last);
         LOG.info(
                 "Session {} of {} {}.",
                 identity.name(),
                 options.connectString().servers(),
                 abandoned ? "is left to its timeout" : "has ended: " + last);
-        acceptAll(); // Calls that came after the end fail now.
+        inbox.acceptAll(); // Calls that came after the end fail now.
         steps.add(() -> {
             // These run after the callbacks with which the recipes report the end of the session.
             callBack(reportClosed);
@@ -634,7 +455,7 @@ final class Session {
      * last.
      */
     void onClose(Call<Void> call) {
-        if (over) {
+        if (status.isOver()) {
             call.settleLocally(null);
             return;
         }
@@ -653,32 +474,6 @@ final class Session {
                             Math.max(identity.timeoutMs() / 3, 1),
                             TimeUnit.MILLISECONDS);
             dispatcher.endBackoff(); // The waiting calls are sent before the close.
-        }
-    }
-
-    private DidNotHappenException ended() {
-        return new DidNotHappenException(endError(state), OpCode.CREATE_SESSION, null, whyOver());
-    }
-
-    private static ErrorCode endError(SessionState last) {
-        return last == SessionState.AUTH_FAILED ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED;
-    }
-
-    /** Returns why the session has ended, as a clause for an error message. May be called from any thread. */
-    String whyOver() {
-        return endReason == null ? "the session is over: " + state : endReason;
-    }
-
-    private void setState(SessionState next) {
-        stateWhenServed = null;
-        if (next == state) {
-            return;
-        }
-        state = next;
-        reportedUnconfirmed = false;
-        for (SessionListener listener : listeners) {
-            CallbackQueue queue = listener instanceof RecipeListener ? steps : callbacks;
-            queue.add(() -> listener.onSession(next));
         }
     }
 

@@ -413,14 +413,14 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
 
     @Override
     public SessionState state() {
-        SessionState state = session.state();
-        return isSteps() && state.isConnected() && !session.isConfirmed() ? SessionState.CONNECTING : state;
+        SessionState state = session.status().state();
+        return isSteps() && state.isConnected() && !session.status().isConfirmed() ? SessionState.CONNECTING : state;
     }
 
     @Override
     public boolean isEnded() {
         return closing.get() != null
-                || switch (session.state()) {
+                || switch (session.status().state()) {
                     case AUTH_FAILED, CLOSED -> true;
                     case EXPIRED -> !session.options().renewed();
                     case CONNECTING, CONNECTED, CONNECTED_READ_ONLY -> false;
@@ -440,14 +440,14 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
     @Override
     public void addListener(SessionListener listener) {
         SessionListener marked = markedListener(Objects.requireNonNull(listener));
-        if (!session.listeners().contains(marked)) {
-            session.listeners().add(marked);
+        if (!session.status().listeners().contains(marked)) {
+            session.status().listeners().add(marked);
         }
     }
 
     @Override
     public void removeListener(SessionListener listener) {
-        session.listeners().remove(markedListener(listener));
+        session.status().listeners().remove(markedListener(listener));
     }
 
     @Override
@@ -527,7 +527,7 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
         if (closing.compareAndSet(null, call)) {
             outstanding.incrementAndGet();
             call.acceptedBy(() -> session.onClose(call));
-            session.submit(call);
+            session.inbox().submit(call);
         }
         return closing.get();
     }
@@ -587,9 +587,9 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
         if (closing.get() != null) {
             return call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
         }
-        SessionState now = session.state();
+        SessionState now = session.status().state();
         if (now == SessionState.AUTH_FAILED) {
-            return call.failedAtOnce(ErrorCode.AUTH_FAILED, session.whyOver());
+            return call.failedAtOnce(ErrorCode.AUTH_FAILED, session.status().whyOver());
         }
         if (now == SessionState.EXPIRED && !session.options().renewed()) {
             return call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the session has expired");
@@ -607,7 +607,7 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
                     ErrorCode.THROTTLED_OP,
                     outstandingMax + " requests are waiting for their answers (ClientBuilder.outstandingMax)");
         }
-        session.submit(call);
+        session.inbox().submit(call);
         return call;
     }
 }

@@ -9,6 +9,7 @@ import io.paddock.client.session.codec.Chroot;
 import io.paddock.client.watch.PersistentWatch;
 import io.paddock.client.watch.ResetBatches;
 import io.paddock.client.watch.WatchTable;
+import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.SetWatches;
@@ -20,6 +21,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The watches of a session and what their watchers are told.
@@ -27,6 +30,8 @@ import java.util.Map;
  * <p>Owned by the I/O thread.
  */
 final class SessionWatches {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
     private final WatchTable table = new WatchTable();
     private final Chroot chroot;
@@ -92,8 +97,25 @@ final class SessionWatches {
         return !resets.isEmpty();
     }
 
+    /** Handles the response to a request that restores watches. */
+    void onWatchesSet(int code, boolean nothingMissed) {
+        if (code == ErrorCode.QUOTA_EXCEEDED.code()) {
+            // The server closes the connection, and the next connection restores all watches.
+            LOG.warn(
+                    "The server has no memory for this session's watches (maxClientStateBytes); the client reconnects.");
+            return;
+        }
+        onReset(nothingMissed);
+        if (code == ErrorCode.NO_AUTH.code()) {
+            LOG.warn("The server's access policy has dropped watch events; the watchers get EVENTS_MISSED.");
+            seen.onEventsLost();
+        } else if (code != 0) {
+            LOG.warn("The server failed to restore the watches (error {}); events will be missed.", code);
+        }
+    }
+
     /** @param nothingMissed the server has told everything that has happened meanwhile */
-    void onReset(boolean nothingMissed) {
+    private void onReset(boolean nothingMissed) {
         SetWatches reset = resets.poll();
         if (reset != null && !nothingMissed) {
             table.forEachLasting(AddWatchMode.PERSISTENT, reset.persistent(), this::tellMissed);
@@ -107,10 +129,6 @@ final class SessionWatches {
     /** The highest zxid that any event had. */
     long lastZxid() {
         return seen.lastZxid();
-    }
-
-    void onEventsLost() {
-        seen.onEventsLost();
     }
 
     void onDataSetBack() {

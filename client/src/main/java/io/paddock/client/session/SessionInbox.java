@@ -1,0 +1,76 @@
+package io.paddock.client.session;
+
+import io.paddock.common.ErrorCode;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Passes calls and tasks from any thread to a session's I/O thread. If that thread has terminated, the calling thread fails the calls and
+ * runs the tasks itself, so that no future stays incomplete. Thread-safe, except for {@link #acceptAll}.
+ */
+final class SessionInbox {
+
+    private final Executor ioThread;
+    private final Dispatcher dispatcher;
+    private final SessionStatus status;
+    private final SessionEnd end;
+    private final Outbox outbox = new Outbox();
+
+    SessionInbox(Executor ioThread, Dispatcher dispatcher, SessionStatus status, SessionEnd end) {
+        this.ioThread = ioThread;
+        this.dispatcher = dispatcher;
+        this.status = status;
+        this.end = end;
+    }
+
+    void submit(Call<?> call) {
+        if (outbox.push(call)) {
+            try {
+                ioThread.execute(this::acceptAll);
+            } catch (RejectedExecutionException e) {
+                failAllWithoutLoop();
+            }
+        }
+    }
+
+    void execute(Runnable task) {
+        try {
+            ioThread.execute(task);
+        } catch (RejectedExecutionException e) {
+            runWithoutLoop(task);
+        }
+    }
+
+    /** Passes the submitted calls to the dispatcher, or fails them if the session is over. Runs on the I/O thread. */
+    void acceptAll() {
+        long nowMs = Session.nowMs();
+        Call<?> call = outbox.takeAll();
+        while (call != null) {
+            Call<?> following = call.next;
+            call.next = null;
+            call.onAccepted();
+            if (status.isOver()) {
+                call.settleUnsent(SessionStatus.endError(status.state()), status.whyOver());
+            } else {
+                dispatcher.accept(call, nowMs);
+            }
+            call = following;
+        }
+        dispatcher.pump();
+    }
+
+    /** The terminated loop has closed every session that started on it. A session that never started is closed here. */
+    private synchronized void runWithoutLoop(Runnable task) {
+        if (!status.isOver()) {
+            status.closeUnstarted();
+            end.leave();
+        }
+        task.run();
+    }
+
+    private synchronized void failAllWithoutLoop() {
+        for (Call<?> call = outbox.takeAll(); call != null; call = call.next) {
+            var unused = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
+        }
+    }
+}
