@@ -14,6 +14,9 @@ import java.io.IOException;
  */
 final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
+    /** Some releases of Netty 4.1, such as 4.1.50, report a TLS 1.3 handshake twice. The client must send only one connect request. */
+    private boolean succeeded;
+
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         // Not forwarded until the handshake has succeeded.
@@ -22,10 +25,11 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
-            if (handshake.isSuccess()) {
-                ctx.fireChannelActive();
-            } else {
+            if (!handshake.isSuccess()) {
                 fail(ctx, handshake.cause());
+            } else if (!succeeded) {
+                succeeded = true;
+                ctx.fireChannelActive();
             }
         }
     }

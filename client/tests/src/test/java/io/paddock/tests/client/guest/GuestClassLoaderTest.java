@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.testing.PaddockTest;
 import io.paddock.testing.TestServer;
+import io.paddock.testing.TestSetup;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.URL;
@@ -22,6 +24,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,6 +49,31 @@ class GuestClassLoaderTest {
     @Test
     void theClientWorksOnNetty41() throws Exception {
         awaitCollection(run("shared", ALL));
+    }
+
+    /** The manual names 4.1.14 as the oldest version, and 4.1.50 reports a TLS 1.3 handshake twice. */
+    @ParameterizedTest
+    @ValueSource(strings = {"4.1.14", "4.1.50"})
+    void theClientWorksWithTls13OnOldNetty(String version, @TempDir Path folder) throws Exception {
+        TestAuthority authority = TestAuthority.in(folder);
+        Path trustStore = authority.trustStore("trust.p12");
+        Path keyStore = authority.keyStore("key.p12", TestAuthority.localhost("CN=localhost"));
+        TestSetup setup = new TestSetup()
+                .set("client.portUnification", "true")
+                .set("ssl.enabledProtocols", "TLSv1.3")
+                .set("ssl.keyStore.location", keyStore.toString())
+                .set("ssl.keyStore.password", TestAuthority.PASSWORD)
+                .set("ssl.trustStore.location", trustStore.toString())
+                .set("ssl.trustStore.password", TestAuthority.PASSWORD);
+        String text = "longer than one TLS record ".repeat(10_000);
+        try (TestServer secure = TestServer.start(setup);
+                URLClassLoader loader =
+                        new URLClassLoader(oldNettyClassPath(version), ClassLoader.getPlatformClassLoader())) {
+            Callable<?> program = (Callable<?>) loader.loadClass(GuestTlsProgram.class.getName())
+                    .getConstructor(String.class, Path.class, Path.class, String.class, String.class)
+                    .newInstance("localhost:" + secure.port(), trustStore, keyStore, TestAuthority.PASSWORD, text);
+            assertThat(program.call()).isEqualTo(text);
+        }
     }
 
     /** Maven creates these mixtures if ZooKeeper or gRPC is declared first. */
@@ -107,6 +135,16 @@ class GuestClassLoaderTest {
                                     && loader.equals(thread.getClass().getClassLoader())));
             return new WeakReference<>(loader);
         }
+    }
+
+    private static URL[] oldNettyClassPath(String version) throws IOException {
+        Path netty = Installation.repository()
+                .resolve("src-test/support/target/netty-old/netty-all-" + version + ".Final.jar");
+        assertThat(netty).exists();
+        List<URL> urls = new ArrayList<>(List.of(classPath(NONE)));
+        urls.removeIf(url -> url.getPath().matches(".*/netty-[^/]*\\.jar"));
+        urls.add(netty.toUri().toURL());
+        return urls.toArray(URL[]::new);
     }
 
     private static URL[] classPath(String from41) throws IOException {
