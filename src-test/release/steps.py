@@ -24,7 +24,7 @@ EVERYTHING = ("",)
 MANUAL_AND_DEPLOY = ("docs/", "deploy/", "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 CLUSTER = ("src-test/cluster/",)
 # Without the recorded results, so that recording a run does not reopen its step.
-BENCHMARKS = tuple(f"src-test/benchmarks/{name}" for name in ("src/", "compare-release", "fault-matrix"))
+BENCHMARKS = tuple(f"src-test/benchmarks/{name}" for name in ("src/", "run", "compare-release", "fault-matrix"))
 BROWSER = (("/usr/bin/chromium", "chromium"), ("/usr/bin/certutil", "libnss3-tools"))
 # Without these, some tests skip themselves.
 SUITE_PROGRAMS = (("setfacl", "acl"), ("script", "bsdutils"), ("unshare", "util-linux"), ("ip", "iproute2"), ("ps", "procps"))
@@ -265,7 +265,7 @@ STEPS = [
     Step(
         "session-survival",
         f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/session-survival {RELEASES[-1]}",
-        ("src-test/benchmarks/src/", "src-test/benchmarks/session-survival"),
+        ("src-test/benchmarks/src/", "src-test/benchmarks/run", "src-test/benchmarks/session-survival"),
         packages=("python3-kazoo", "libzookeeper-mt2"),
     ),
     Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
