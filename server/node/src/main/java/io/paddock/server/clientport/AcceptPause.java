@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Briefly pauses a listening socket after a failed accept, which usually means that file descriptors have run out.
- * Without the pause, the event loop would spin. Netty's own pause is 1 s, during which freed descriptors would stay
- * unused.
+ * Briefly pauses a listening socket after a failed accept, which usually means that file descriptors have run out. Without the pause, the
+ * event loop would spin. Netty's own pause of 1 s is too long, because descriptors often become free sooner.
  *
  * <p>Owned by the event loop of its socket.
  */

@@ -31,9 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates a connection that began with {@link AdminRequest#PREFIX}, and forwards its single command if the client is a super
- * user. It uses neither a session nor the tree, so it also works on a server that is drained or has no quorum. Owned by the event
- * loop.
+ * Handles an admin request: an operator's command that is sent to the client port, on a connection that begins with
+ * {@link AdminRequest#PREFIX}. Authenticates the client, and forwards the command if the client is a super user.
+ *
+ * <p>An admin request uses neither a session nor the tree. So it also works on a server that has no quorum, or that is drained (refuses new
+ * sessions). Owned by the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
 final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
@@ -41,10 +43,10 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(AdminRequestHandler.class);
     private static final LogLimiter REFUSALS = new LogLimiter();
 
-    /** Kerberos needs 3 frames, other credentials need 1, and the command needs 1 more. */
+    /** The maximum number of frames on one connection. Kerberos needs 3 frames, other credentials need 1, and the command needs 1 more. */
     private static final int FRAMES_MAX = 8;
 
-    private final SocketLink link;
+    private final SocketLink socket;
     private final LoopServices loop;
     private final ClientAuthenticator authenticator;
     private final WordPort.AdminService service;
@@ -57,9 +59,9 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     private int frames;
     private boolean responding;
 
-    AdminRequestHandler(SocketLink link, ClientAuthenticator authenticator, int authenticationMsMax) {
-        this.link = link;
-        this.loop = link.loop();
+    AdminRequestHandler(SocketLink socket, ClientAuthenticator authenticator, int authenticationMsMax) {
+        this.socket = socket;
+        this.loop = socket.loop();
         this.authenticator = authenticator;
         this.service = loop.words().adminService();
         this.authenticationMsMax = authenticationMsMax;
@@ -69,14 +71,14 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
         saslSession = authenticator.begin();
-        identities = link.initialIdentities();
-        link.onCommand();
-        link.setTimer(authenticationMsMax, () -> context.close());
+        identities = socket.initialIdentities();
+        socket.onCommand();
+        socket.setTimer(authenticationMsMax, () -> context.close());
     }
 
     @Override
     public void channelRead(ChannelHandlerContext unused, Object message) {
-        if (link.ignoresInput()) {
+        if (socket.ignoresInput()) {
             ReferenceCountUtil.release(message);
             return;
         }
@@ -89,7 +91,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         } else if (responding || received > length || frames == FRAMES_MAX) {
             throw new MalformedRecord("the client sent too many frames, or did not wait for a response");
         } else if (received < length) {
-            loop.sockets().keepInput(link, buffered.capacity());
+            loop.sockets().trackInput(socket, buffered.capacity());
             return;
         }
         WireInput frame = new WireInput(ByteBufUtil.getBytes(buffered.skipBytes(Integer.BYTES)));
@@ -100,7 +102,8 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         if (type == AdminRequest.OPCODE) {
             onCommand(AdminRequest.read(frame));
         } else if (type == OpCode.SASL.code()) {
-            respond(authenticator.sessionlessStep(saslSession, Sasl.read(frame).token(), identities, link.toString()));
+            respond(authenticator.sessionlessStep(
+                    saslSession, Sasl.read(frame).token(), identities, socket.toString()));
         } else if (type == OpCode.AUTH.code()) {
             frames = Math.max(frames, FRAMES_MAX - 1); // Only the command may follow.
             respond(authenticate(Auth.read(frame)));
@@ -116,7 +119,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
                     .authenticate(
                             auth.scheme(),
                             auth.auth(),
-                            link.peer().getAddress(),
+                            socket.peer().getAddress(),
                             ClientTls.certificates(context),
                             identities)
                     .thenCompose(decision -> decision.outcome() == Decision.Outcome.CLOSED
@@ -154,15 +157,15 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
                     403,
                     "Not authorized: a super user must also authenticate as enforce.auth.schemes or sessionRequireClientSASLAuth requires");
         } else {
-            link.cancelTimer();
-            loop.sockets().removeSessionless(link);
+            socket.cancelTimer();
+            loop.sockets().removeSessionless(socket);
             service.commands().accept(request, context.channel());
         }
     }
 
     /** Sends an error and closes the connection. The reason must not contain characters that JSON escapes. */
     private void refuse(int status, String reason) {
-        REFUSALS.warn(LOG, "Refused an admin request from " + link + ". " + reason);
+        REFUSALS.warn(LOG, "Refused an admin request from " + socket + ". " + reason);
         send(status, ("{\"error\":\"" + reason + "\"}").getBytes(StandardCharsets.UTF_8))
                 .addListener(ChannelFutureListener.CLOSE);
     }
@@ -175,7 +178,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
         if (cause instanceof MalformedRecord) {
             releaseBuffer();
-            link.reject("invalid admin request: " + cause.getMessage());
+            socket.reject("invalid admin request: " + cause.getMessage());
         } else {
             context.fireExceptionCaught(cause);
         }
@@ -187,7 +190,7 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void releaseBuffer() {
-        loop.sockets().releaseInput(link);
+        loop.sockets().releaseInput(socket);
         buffered.release();
         buffered = Unpooled.EMPTY_BUFFER;
     }

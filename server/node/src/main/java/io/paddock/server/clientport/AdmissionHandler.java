@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Admits a new connection within the limits of its port, and installs the other handlers before itself. As the last handler, it also closes the
- * connection on errors. Owned by the event loop.
+ * Admits a new connection if the connection limits of its port allow that, and then inserts the other handlers before itself in the
+ * pipeline. Because it is the last handler, it also closes the connection on errors. Owned by the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a close or a retry.
 final class AdmissionHandler extends ChannelInboundHandlerAdapter {
@@ -24,12 +24,12 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
     private static final LogLimiter LIMIT_WARNINGS = new LogLimiter();
 
-    /** Limited separately for each reason, so that a client that keeps reconnecting does not hide other failures. */
+    /** Rate-limits the warnings separately for each reason, so that a client that keeps reconnecting does not hide other failures. */
     private static final LogLimiter TLS_WARNINGS = new LogLimiter(32);
 
     /**
-     * A connection that exceeds a limit is retried for this many event-loop iterations, because connections that were accepted at the
-     * same time may already be closed.
+     * The number of event-loop iterations in which admission is tried before a connection is refused. Other connections that were accepted
+     * at the same time may already be closed, but still count toward the limit until their close is processed.
      */
     private static final int ATTEMPTS = 4;
 
@@ -40,7 +40,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     private final ClientTls tls;
 
     /** Null until the connection is admitted. */
-    private SocketLink link;
+    private SocketLink socket;
 
     /** @param tls null on a plaintext port */
     AdmissionHandler(
@@ -109,40 +109,40 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void install(ChannelHandlerContext context, InetSocketAddress remote) {
-        link = new SocketLink(loop, context, remote, limits, authenticator, tls);
+        socket = new SocketLink(loop, context, remote, limits, authenticator, tls);
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addBefore(
                 context.name(),
                 null,
                 new FourLetterHandler(
-                        loop, link, () -> new AdminRequestHandler(link, authenticator, options.sessionlessMs())));
+                        loop, socket, () -> new AdminRequestHandler(socket, authenticator, options.sessionlessMs())));
         if (DescriptorBudget.PROCESS.isExceeded(Use.SESSION)) {
             pipeline.addBefore(context.name(), null, new SessionRefusal());
         }
-        pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options, tls == null));
+        pipeline.addBefore(context.name(), null, new FrameHandler(loop, socket, options, tls == null));
         if (tls == null) {
-            link.tryJoinShard(); // With TLS this waits for the first frame, because the handshake may add an identity.
+            socket.tryJoinShard(); // With TLS, the handshake may still add an identity, so this is done later.
         } else {
             tls.install(pipeline, remote, this::onHandshakeFailed);
             pipeline.addFirst(new SocketWrites());
         }
-        limits.dead().add(link);
-        loop.sockets().addSessionless(link);
-        closeIfSilentLater(context);
+        limits.dead().add(socket);
+        loop.sockets().addSessionless(socket);
+        scheduleIdleClose(context);
         context.channel().config().setAutoRead(true);
     }
 
     private void onHandshakeFailed(String reason) {
         loop.meter().handshakeFailed();
-        TLS_WARNINGS.warn(LOG, reason, () -> "TLS handshake with " + link + " failed: " + reason, System.nanoTime());
-        link.ignoreInput();
+        TLS_WARNINGS.warn(LOG, reason, () -> "TLS handshake with " + socket + " failed: " + reason, System.nanoTime());
+        socket.ignoreInput();
     }
 
-    private void closeIfSilentLater(ChannelHandlerContext context) {
-        link.setTimer(options.sessionlessMs(), () -> {
+    private void scheduleIdleClose(ChannelHandlerContext context) {
+        socket.setTimer(options.sessionlessMs(), () -> {
             if (tls != null && tls.isAwaited(context, options.sessionlessMs() / 2)) {
-                closeIfSilentLater(context);
-            } else if (link.isUnused() && context.channel().isActive()) {
+                scheduleIdleClose(context);
+            } else if (socket.isUnused() && context.channel().isActive()) {
                 loop.meter().sessionlessExpired();
                 context.close();
             }
@@ -165,17 +165,17 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        if (link != null) {
-            link.onClosed();
-            limits.dead().remove(link);
-            limits.leave(link.peer().getAddress());
+        if (socket != null) {
+            socket.onClosed();
+            limits.dead().remove(socket);
+            limits.leave(socket.peer().getAddress());
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {
-            LOG.debug("Connection {} failed: {}", link, cause.getMessage());
+            LOG.debug("Connection {} failed: {}", socket, cause.getMessage());
             context.close();
         } else {
             loop.fail(cause);
@@ -183,18 +183,18 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Refuses a session if file descriptors are still scarce. Installed on connections that were accepted during a shortage.
-     * Operators' commands are handled earlier in the pipeline, so they still work.
+     * Refuses a session if file descriptors are still scarce. Installed on connections that were accepted during a shortage. Four-letter
+     * commands and admin requests are handled earlier in the pipeline, so they still work.
      */
     private final class SessionRefusal extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            if (link.ignoresInput()) {
+            if (socket.ignoresInput()) {
                 ReferenceCountUtil.release(message);
             } else if (DescriptorBudget.PROCESS.isExceeded(Use.SESSION)) {
                 ReferenceCountUtil.release(message);
-                link.ignoreInput();
+                socket.ignoreInput();
                 DescriptorBudget.PROCESS.warnOfRefusal(Use.SESSION);
                 loop.onConnectionRefused();
                 context.close();

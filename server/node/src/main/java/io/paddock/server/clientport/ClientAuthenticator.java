@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates clients with SASL or a custom provider. Steps that can be slow run on separate threads, so that no event loop blocks.
- * Each connection has at most one step in flight, which bounds the queue of those threads. Thread-safe.
+ * Authenticates clients with SASL or a custom provider. A step is one round of an authentication exchange. Steps that can be slow run on
+ * separate threads, so that no event loop blocks. Each connection has at most one step in flight, which bounds the queue of those threads.
+ * Thread-safe.
  */
 final class ClientAuthenticator {
 
@@ -33,7 +34,10 @@ final class ClientAuthenticator {
     private static final int THREADS = 4;
     private static final int IDLE_S = 10;
 
-    /** Limits the queued steps of admin requests, because a queued step outlives its connection. */
+    /**
+     * Limits the queued steps of admin requests (see {@link AdminRequestHandler}). A step stays queued after its connection has closed, so
+     * the connection limits do not bound the queue.
+     */
     private final Semaphore sessionlessSteps = new Semaphore(64);
 
     private final ClientSaslService sasl;
@@ -60,16 +64,16 @@ final class ClientAuthenticator {
         }
     }
 
-    /** Starts the SASL session of one connection. Pass it to every step of that connection. */
+    /** Starts the SASL session of one connection. Pass the result to every step of that connection. */
     ClientSaslSession begin() {
         return sasl.begin();
     }
 
     /**
-     * Runs one SASL step. Returns the result, or null if the step runs on another thread.
+     * Runs one SASL step. Returns the result if the step runs on the calling thread. Returns null if the step runs on another thread.
      *
      * @param client the client's name for the log
-     * @param onResult receives the result on that other thread, if this method returns null
+     * @param onResult receives the result on the thread that ran the step, if this method returns null
      */
     SaslStepResult step(
             ClientSaslSession session,
@@ -82,7 +86,7 @@ final class ClientAuthenticator {
         }
         try {
             threads.execute(() -> onResult.accept(step(session, token, identities, client)));
-        } catch (RejectedExecutionException ended) {
+        } catch (RejectedExecutionException shuttingDown) {
             LOG.debug("Authentication of {} was aborted, because this server is stopping", client);
         }
         return null;

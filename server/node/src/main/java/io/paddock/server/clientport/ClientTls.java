@@ -20,10 +20,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /**
  * The TLS setup of a client port.
  *
- * @param plainToo the port also accepts plaintext connections
+ * @param plainToo true if the port also accepts plaintext connections
  * @param login authenticates clients that present a certificate
- * @param dropsEarly while this server is not serving, it closes connections before their handshakes, including those of
- *     operators
+ * @param dropsEarly true if connections are closed before their TLS handshakes while this server is not serving; this also applies to
+ *     connections for four-letter commands
  */
 public record ClientTls(LiveTls tls, boolean plainToo, CertificateAuthenticator login, boolean dropsEarly) {
 
@@ -37,15 +37,15 @@ public record ClientTls(LiveTls tls, boolean plainToo, CertificateAuthenticator 
     }
 
     /**
-     * Returns true if a handshake step of this connection is queued or running, or ended less than {@code answerMs} ago. In a burst of
-     * connections, the server itself can delay a handshake.
+     * Returns true if a handshake step of this connection is queued or running, or finished less than {@code responseMs} ago. Such a client
+     * must not be treated as idle, because in a burst of connections the server itself can delay a handshake.
      */
-    boolean isAwaited(ChannelHandlerContext context, long answerMs) {
+    boolean isAwaited(ChannelHandlerContext context, long responseMs) {
         AcceptingHandler handler = context.pipeline().get(AcceptingHandler.class);
-        return handler != null && handler.isAwaited(answerMs);
+        return handler != null && handler.isAwaited(responseMs);
     }
 
-    /** Returns the identities, plus the identity of the client's certificate if it presented one. Call after the handshake. */
+    /** Returns the given identities, plus the identity of the client's certificate if it presented one. Call after the handshake. */
     List<AuthId> identities(ChannelHandlerContext context, List<AuthId> identities) {
         List<X509Certificate> chain = certificates(context);
         return chain.isEmpty() ? identities : login.with(identities, chain.get(0));

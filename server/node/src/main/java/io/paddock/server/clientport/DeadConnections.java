@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Finds a dead connection of an address that has reached a connection limit, and closes it. A NAT gateway or client host that restarts leaves such
- * connections behind. Thread-safe: each socket is examined by its own event loop.
+ * Finds and closes a dead connection, whose client is gone, when the client's IP address has reached a connection limit. A NAT gateway or
+ * client host that restarts leaves such connections behind. Thread-safe: each socket is examined by its own event loop.
  */
 final class DeadConnections {
 
@@ -22,24 +22,24 @@ final class DeadConnections {
     private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final class Address {
-        final Set<SocketLink> links = new LinkedHashSet<>(2);
+        final Set<SocketLink> sockets = new LinkedHashSet<>(2);
         long nextSearchNanos = System.nanoTime();
     }
 
-    /** Guarded by this, as are the values. */
+    /** The map and its values are guarded by {@code this}. */
     private final Map<InetAddress, Address> addresses = new HashMap<>();
 
-    synchronized void add(SocketLink link) {
+    synchronized void add(SocketLink socket) {
         addresses
-                .computeIfAbsent(link.peer().getAddress(), first -> new Address())
-                .links
-                .add(link);
+                .computeIfAbsent(socket.peer().getAddress(), first -> new Address())
+                .sockets
+                .add(socket);
     }
 
-    synchronized void remove(SocketLink link) {
-        addresses.computeIfPresent(link.peer().getAddress(), (key, address) -> {
-            address.links.remove(link);
-            return address.links.isEmpty() ? null : address;
+    synchronized void remove(SocketLink socket) {
+        addresses.computeIfPresent(socket.peer().getAddress(), (key, address) -> {
+            address.sockets.remove(socket);
+            return address.sockets.isEmpty() ? null : address;
         });
     }
 
@@ -47,12 +47,12 @@ final class DeadConnections {
      * Closes at most one connection.
      *
      * @param unusedMsMax how long a live client may take to send its first request
-     * @param result called on any event loop; true if a connection was closed and no longer counts toward the limits
+     * @param result called on any event loop; receives true if a connection was closed and no longer counts toward the limits
      */
     void closeOne(InetAddress address, long unusedMsMax, Consumer<Boolean> result) {
         Map<LoopServices, List<SocketLink>> byLoop = new LinkedHashMap<>();
-        for (SocketLink link : linksToSearch(address)) {
-            byLoop.computeIfAbsent(link.loop(), first -> new ArrayList<>()).add(link);
+        for (SocketLink socket : socketsToSearch(address)) {
+            byLoop.computeIfAbsent(socket.loop(), first -> new ArrayList<>()).add(socket);
         }
         if (byLoop.isEmpty()) {
             result.accept(false);
@@ -66,11 +66,11 @@ final class DeadConnections {
         });
     }
 
-    private synchronized List<SocketLink> linksToSearch(InetAddress key) {
+    private synchronized List<SocketLink> socketsToSearch(InetAddress key) {
         Address address = addresses.get(key);
         return address == null || System.nanoTime() - address.nextSearchNanos < 0
                 ? List.of()
-                : List.copyOf(address.links);
+                : List.copyOf(address.sockets);
     }
 
     private synchronized void pauseSearching(InetAddress key) {
@@ -85,20 +85,22 @@ final class DeadConnections {
             result.accept(false);
             return;
         }
-        List<SocketLink> links = loops.next();
-        LoopServices loop = links.get(0).loop();
+        List<SocketLink> sockets = loops.next();
+        LoopServices loop = sockets.get(0).loop();
         loop.execute(() -> {
-            List<SocketLink> silent =
-                    links.stream().filter(link -> link.isDead(unusedMsMax)).toList();
-            if (silent.isEmpty()) {
+            List<SocketLink> dead = sockets.stream()
+                    .filter(socket -> socket.isDead(unusedMsMax))
+                    .toList();
+            if (dead.isEmpty()) {
                 search(loops, unusedMsMax, result);
                 return;
             }
-            // If this server has paused, the pings of a live client are still in its socket.
-            silent.get(0).afterNextPoll(() -> {
-                for (SocketLink link : silent) {
-                    if (link.isDead(unusedMsMax)) {
-                        link.closeAsDead();
+            // Check again after the next poll. If this server has paused, a live client's pings are still unread in the
+            // socket.
+            dead.get(0).afterNextPoll(() -> {
+                for (SocketLink socket : dead) {
+                    if (socket.isDead(unusedMsMax)) {
+                        socket.closeAsDead();
                         loop.execute(() -> result.accept(true)); // Runs after the task that reports the close.
                         return;
                     }

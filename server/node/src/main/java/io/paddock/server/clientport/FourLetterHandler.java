@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Responds to a four-letter command at the start of a connection, and then closes the connection. If the first bytes are not a
- * command, it passes them on and removes itself. Owned by the event loop.
+ * Responds to a four-letter command at the start of a connection, and then closes the connection. If the first bytes are not a command,
+ * this handler passes them on and removes itself. Owned by the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Listeners handle each write, and nothing waits for a close.
 final class FourLetterHandler extends ChannelInboundHandlerAdapter {
@@ -26,20 +26,20 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(FourLetterHandler.class);
 
     private final LoopServices loop;
-    private final SocketLink link;
+    private final SocketLink socket;
     private final Supplier<ChannelHandler> adminRequests;
     private ByteBuf firstBytes = Unpooled.EMPTY_BUFFER;
-    private boolean answering;
+    private boolean responding;
 
-    FourLetterHandler(LoopServices loop, SocketLink link, Supplier<ChannelHandler> adminRequests) {
+    FourLetterHandler(LoopServices loop, SocketLink socket, Supplier<ChannelHandler> adminRequests) {
         this.adminRequests = adminRequests;
         this.loop = loop;
-        this.link = link;
+        this.socket = socket;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (answering || link.ignoresInput()) {
+        if (responding || socket.ignoresInput()) {
             ReferenceCountUtil.release(message);
             return;
         }
@@ -53,7 +53,7 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         firstBytes.getBytes(firstBytes.readerIndex() + Integer.BYTES, argument);
-        CompletionStage<Iterator<String>> response = loop.words().answer(command, argument, link.peer());
+        CompletionStage<Iterator<String>> response = loop.words().answer(command, argument, socket.peer());
         ByteBuf bytes = firstBytes;
         firstBytes = Unpooled.EMPTY_BUFFER;
         if (response == null) {
@@ -65,59 +65,62 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(bytes);
             return;
         }
-        answering = true;
-        link.onCommand();
+        responding = true;
+        socket.onCommand();
         loop.meter().received();
         loop.meter().bytesReceived(bytes.readableBytes());
         if (LOG.isDebugEnabled()) {
             LOG.debug(
                     "Processing {} command from {}",
                     bytes.toString(bytes.readerIndex(), Integer.BYTES, StandardCharsets.US_ASCII),
-                    link);
+                    socket);
         }
         bytes.release();
-        response.whenCompleteAsync((pieces, failure) -> respond(context, pieces), context.executor());
+        response.whenCompleteAsync((chunks, failure) -> respond(context, chunks), context.executor());
     }
 
-    /** @param pieces null if the command has failed */
-    private void respond(ChannelHandlerContext context, Iterator<String> pieces) {
-        if (pieces == null) {
+    /** @param chunks null if the command has failed */
+    private void respond(ChannelHandlerContext context, Iterator<String> chunks) {
+        if (chunks == null) {
             context.close();
             return;
         }
-        if (pieces instanceof AutoCloseable borrowed) {
-            context.channel().closeFuture().addListener(closed -> borrowed.close());
+        if (chunks instanceof AutoCloseable closeable) {
+            context.channel().closeFuture().addListener(closed -> closeable.close());
         }
-        sendNextPiece(context, pieces, true);
+        sendNextChunk(context, chunks, true);
     }
 
     /**
-     * Sends one piece of the response. The next piece is built only after the socket has accepted this piece and the event loop has
-     * polled its other sockets.
+     * Sends one chunk of the response. The next chunk is built only after the socket has accepted this chunk and the event loop has polled
+     * its other sockets.
      */
-    private void sendNextPiece(ChannelHandlerContext context, Iterator<String> pieces, boolean first) {
+    private void sendNextChunk(ChannelHandlerContext context, Iterator<String> chunks, boolean first) {
         if (!context.channel().isActive()) {
             return;
         }
-        link.setTimer(SocketLink.LINGER_MS, () -> context.close()); // Set first, in case building the piece fails.
-        ByteBuf piece = Unpooled.wrappedBuffer(pieces.next().getBytes(StandardCharsets.UTF_8));
-        if (first && piece.isReadable()) {
+        socket.setTimer(SocketLink.LINGER_MS, () -> context.close()); // Set first, in case building the chunk fails.
+        ByteBuf chunk = Unpooled.wrappedBuffer(chunks.next().getBytes(StandardCharsets.UTF_8));
+        if (first && chunk.isReadable()) {
             loop.meter().sent();
         }
-        boolean last = !pieces.hasNext();
-        context.writeAndFlush(piece).addListener(sent -> {
+        boolean last = !chunks.hasNext();
+        context.writeAndFlush(chunk).addListener(sent -> {
             if (sent.isSuccess() && !last) {
-                link.setTimer(0, () -> sendNextPiece(context, pieces, false));
+                socket.setTimer(0, () -> sendNextChunk(context, chunks, false));
             } else {
                 context.close();
             }
         });
     }
 
-    /** A client may close its half of the connection and still wait for the response (operations, section 9.1). */
+    /**
+     * Ignores a half-close during the response, because a client may shut down its output and still wait for the response (operations,
+     * section 9.1).
+     */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (!(answering && event instanceof ChannelInputShutdownEvent)) {
+        if (!(responding && event instanceof ChannelInputShutdownEvent)) {
             context.fireUserEventTriggered(event);
         }
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Splits a client's byte stream into frames, and delivers as many as the connection's {@link Credit} allows. It allocates nothing for
- * an announced length: a frame is collected as its bytes arrive. Owned by the event loop.
+ * Splits a client's byte stream into length-prefixed frames, and delivers as many as flow control allows (see {@link Credit}). The length
+ * prefix alone causes no allocation: the buffer grows as the frame's bytes arrive. Owned by the event loop.
  */
 final class FrameHandler extends ChannelInboundHandlerAdapter {
 
@@ -25,57 +25,57 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     private static final int TLS_PREFIX = (TlsDetector.HANDSHAKE << Byte.SIZE) | 3;
 
     /**
-     * A longer frame needs memory that all connections share. The memory is reserved only after {@link #FIRST_PART_BYTES} have
-     * arrived, so a length field alone reserves nothing.
+     * A frame that is longer than this must reserve memory from a budget that all connections share. The memory is reserved only after
+     * {@link #FIRST_PART_BYTES} have arrived, so a length field alone reserves nothing.
      */
     private static final int LONG_FRAME_BYTES = 64 << 10;
 
     private static final int FIRST_PART_BYTES = 2 << 10;
 
     /**
-     * Netty reads a socket to its end once the client has closed it, even if reading is paused. A connection that waits for memory is
-     * closed when this many further bytes have arrived.
+     * Once a client has closed its socket, Netty reads all remaining input, even if reading is paused. So a connection that is paused for
+     * lack of memory is closed when this many further bytes have arrived.
      */
-    private static final int UNWANTED_BYTES_MAX = 128 << 10;
+    private static final int BYTES_WHILE_PAUSED_MAX = 128 << 10;
 
     private final LoopServices loop;
-    private final SocketLink link;
+    private final SocketLink socket;
     private final int frameBytesMax;
-    private final IntSupplier heldFrameBytesMax;
+    private final IntSupplier frameBytesInMemoryMax;
     private final RequestRates rates;
     private final boolean plaintextPort;
-    private final Runnable onMemory;
+    private final Runnable onMemoryAvailable;
     private ChannelHandlerContext context;
-    private int unwantedBytes;
+    private int bytesWhilePaused;
     private RequestPacer pacer;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
 
     /** The number of body bytes to discard after the next frame, if that frame was truncated to its header. */
-    private int cutBytes;
+    private int truncatedBytes;
 
     /** The number of body bytes of the previous frame that are still to be discarded. */
     private int bytesToSkip;
 
-    FrameHandler(LoopServices loop, SocketLink link, ClientPortOptions options, boolean plaintextPort) {
+    FrameHandler(LoopServices loop, SocketLink socket, ClientPortOptions options, boolean plaintextPort) {
         this.loop = loop;
-        this.link = link;
+        this.socket = socket;
         this.frameBytesMax = options.frameBytesMax();
-        this.heldFrameBytesMax = options.heldFrameBytesMax();
+        this.frameBytesInMemoryMax = options.heldFrameBytesMax();
         this.rates = options.rates();
         this.plaintextPort = plaintextPort;
-        this.onMemory = () -> loop.execute(this::offerWaitingFrames);
+        this.onMemoryAvailable = () -> loop.execute(this::offerWaitingFrames);
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
         pacer = new RequestPacer(rates, loop, added.channel(), this::offerWaitingFrames);
-        link.readBy(this);
+        socket.setReader(this);
         ChannelConfig config = added.channel().config();
         config.setRecvByteBufAllocator(BoundedReads.of(config.getRecvByteBufAllocator(), this::readBytesMax));
     }
 
-    /** The rest of a long frame may be read at once, because it is needed anyway. */
+    /** Returns the size limit for the next socket read. The rest of a long frame may be read at once, because it is needed anyway. */
     private int readBytesMax() {
         int bodyBytes = buffered.readableBytes() - Integer.BYTES;
         int missing = bodyBytes < 0 ? 0 : buffered.getInt(buffered.readerIndex()) - bodyBytes;
@@ -85,20 +85,20 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext unused, Object message) {
         ByteBuf incoming = (ByteBuf) message;
-        if (link.ignoresInput()) {
+        if (socket.ignoresInput()) {
             incoming.release();
             return;
         }
         loop.meter().bytesReceived(incoming.readableBytes());
-        if (link.credit() != null) {
-            link.credit().onBytesRead(incoming.readableBytes());
-            unwantedBytes = link.credit().waitsForMemory() ? unwantedBytes + incoming.readableBytes() : 0;
+        if (socket.credit() != null) {
+            socket.credit().onBytesRead(incoming.readableBytes());
+            bytesWhilePaused = socket.credit().waitsForMemory() ? bytesWhilePaused + incoming.readableBytes() : 0;
         }
         buffered = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), buffered, incoming);
-        skipCutBody();
+        skipTruncatedBody();
         deliverFrames();
-        if (unwantedBytes > UNWANTED_BYTES_MAX && link.credit().waitsForMemory()) {
-            link.reject("the client has disconnected while its requests were waiting for memory");
+        if (bytesWhilePaused > BYTES_WHILE_PAUSED_MAX && socket.credit().waitsForMemory()) {
+            socket.reject("the client has disconnected while its requests were waiting for memory");
             releaseBuffer();
         }
         updateReading();
@@ -106,27 +106,28 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext unused) {
-        if (link.credit() != null) {
-            link.credit().endOfRead();
+        if (socket.credit() != null) {
+            socket.credit().endOfRead();
             loop.endBurstLater();
         }
     }
 
     private void deliverFrames() {
-        while (link.takesFrames() && pacer.allows(link.connection(), buffered) && hasCompleteFrame()) {
+        while (socket.acceptsFrames() && pacer.allows(socket.connection(), buffered) && hasCompleteFrame()) {
             int length = buffered.getInt(buffered.readerIndex());
-            if (!link.tryJoinShard()) {
-                link.refuseNotServing();
-            } else if (link.credit().tryTakeFrame(length) && link.credit().tryReserveHeap(length, onMemory)) {
+            if (!socket.tryJoinShard()) {
+                socket.refuseNotServing();
+            } else if (socket.credit().tryTakeFrame(length)
+                    && socket.credit().tryReserveHeap(length, onMemoryAvailable)) {
                 byte[] frame = loop.scratch(length);
                 buffered.skipBytes(Integer.BYTES).readBytes(frame, 0, length);
-                bytesToSkip = cutBytes;
-                cutBytes = 0;
-                skipCutBody();
-                loop.tookFrame();
+                bytesToSkip = truncatedBytes;
+                truncatedBytes = 0;
+                skipTruncatedBody();
+                loop.onFrameDelivered();
                 pacer.onFrameDelivered();
-                link.deliver(frame, length);
-                link.credit().onFrameDelivered();
+                socket.deliver(frame, length);
+                socket.credit().onFrameDelivered();
             } else {
                 break;
             }
@@ -134,25 +135,25 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         retainUndeliveredBytes();
     }
 
-    /** Rejects the connection if the next frame has an invalid length. */
+    /** Returns true if the next frame has arrived completely. Rejects the connection if that frame has an invalid length. */
     private boolean hasCompleteFrame() {
         if (buffered.readableBytes() < Integer.BYTES) {
             return false;
         }
         int length = buffered.getInt(buffered.readerIndex());
-        if (plaintextPort && length >>> Short.SIZE == TLS_PREFIX && link.isUnused()) {
-            link.reject(
+        if (plaintextPort && length >>> Short.SIZE == TLS_PREFIX && socket.isUnused()) {
+            socket.reject(
                     "the client sent a TLS handshake to a plaintext port; use secureClientPort, or set client.portUnification=true");
         } else if (length < 0 || (length > frameBytesMax && !mayBeLongMultiRead(length))) {
             countTooLong();
             int multiReadMax = multiReadBytesMax();
-            link.reject(
+            socket.reject(
                     "invalid packet length " + length + "; expected 0 to " + frameBytesMax + " bytes (jute.maxbuffer)"
                             + (multiReadMax > frameBytesMax
                                     ? ", or to " + multiReadMax + " for a multiRead (keeperMultiReadMaxBytes)"
                                     : ""));
-        } else if (length > LONG_FRAME_BYTES && length > heldFrameBytesMax.getAsInt()) {
-            return tryCutToHeader(length);
+        } else if (length > LONG_FRAME_BYTES && length > frameBytesInMemoryMax.getAsInt()) {
+            return tryTruncateToHeader(length);
         } else if (buffered.readableBytes() - Integer.BYTES < length) {
             if (length > LONG_FRAME_BYTES && buffered.readableBytes() >= FIRST_PART_BYTES) {
                 prepareLongFrame(length);
@@ -167,32 +168,35 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
      * Refuses a legal request that does not fit into memory, by truncating it to its header. The request is then malformed, so it
      * fails with MarshallingError in order with the client's other requests. Returns false until the header has arrived.
      */
-    private boolean tryCutToHeader(int length) {
+    private boolean tryTruncateToHeader(int length) {
         if (buffered.readableBytes() < Integer.BYTES + RequestHeader.BYTES) {
             return false;
         }
         OpCode type = OpCode.of(buffered.getInt(buffered.readerIndex() + 2 * Integer.BYTES));
-        if (link.isUnused() || type == OpCode.SET_WATCHES || type == OpCode.SET_WATCHES2) {
+        if (socket.isUnused() || type == OpCode.SET_WATCHES || type == OpCode.SET_WATCHES2) {
             // A connect response has no error code, and clients ignore the error of a setWatches.
             countTooLong();
-            link.reject("a request of " + length + " bytes is longer than this server can hold ("
-                    + heldFrameBytesMax.getAsInt() + " bytes); give the server a larger heap");
+            socket.reject("a request of " + length + " bytes is longer than this server can hold ("
+                    + frameBytesInMemoryMax.getAsInt() + " bytes); give the server a larger heap");
             return false;
         }
-        link.onRequestTooLong(length, heldFrameBytesMax.getAsInt());
+        socket.onRequestTooLong(length, frameBytesInMemoryMax.getAsInt());
         buffered.setInt(buffered.readerIndex(), RequestHeader.BYTES);
-        cutBytes = length - RequestHeader.BYTES;
+        truncatedBytes = length - RequestHeader.BYTES;
         return true;
     }
 
-    /** An unused connection is not counted, because its first bytes more likely belong to another protocol. */
+    /**
+     * Counts an oversized request in the metrics, unless it is the connection's first frame. An oversized first frame is more likely the
+     * start of another protocol.
+     */
     private void countTooLong() {
-        if (!link.isUnused()) {
+        if (!socket.isUnused()) {
             loop.meter().requestTooLong();
         }
     }
 
-    private void skipCutBody() {
+    private void skipTruncatedBody() {
         if (bytesToSkip > 0) {
             int skipped = Math.min(bytesToSkip, buffered.readableBytes());
             buffered.skipBytes(skipped);
@@ -201,8 +205,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Returns true if the frame is a multiRead within its own limit, or if its type has not arrived yet. ClickHouse sends all reads of
-     * a query in one frame.
+     * Returns true if the frame is a multiRead within the separate size limit for multiReads, or if the frame's type has not arrived yet.
+     * ClickHouse sends all reads of a query in one frame.
      */
     private boolean mayBeLongMultiRead(int length) {
         int typeAt = buffered.readerIndex() + 2 * Integer.BYTES;
@@ -212,29 +216,29 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     }
 
     private int multiReadBytesMax() {
-        return link.connection() == null ? 0 : link.connection().requests().keeperMultiReadBytesMax();
+        return socket.connection() == null ? 0 : socket.connection().requests().keeperMultiReadBytesMax();
     }
 
     private void prepareLongFrame(int length) {
-        if (!link.tryJoinShard()) {
-            link.refuseNotServing();
+        if (!socket.tryJoinShard()) {
+            socket.refuseNotServing();
             return;
         }
-        link.credit().reserveBuffer(length, onMemory);
-        if (!link.credit().waitsForMemory()) {
+        socket.credit().reserveBuffer(length, onMemoryAvailable);
+        if (!socket.credit().waitsForMemory()) {
             LongFrames.makeRoom(buffered, (long) Integer.BYTES + length);
         }
     }
 
     /**
-     * Returns true if a few waiting bytes occupy the large buffer of an earlier frame. No memory reservation covers that buffer any
-     * more.
+     * Returns true if reading is paused, and a few undelivered bytes still occupy the large buffer of an earlier frame. The memory
+     * reservation for that buffer has been released, so the buffer must be replaced.
      */
     private boolean isOversizedWhileWaiting() {
         return buffered.capacity() > 2 * LONG_FRAME_BYTES
                 && buffered.readableBytes() <= buffered.capacity() / 4
-                && link.credit() != null
-                && !link.credit().wantsBytes(buffered.readableBytes());
+                && socket.credit() != null
+                && !socket.credit().wantsBytes(buffered.readableBytes());
     }
 
     private void retainUndeliveredBytes() {
@@ -249,26 +253,27 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         }
         buffered = DirectMemory.toWait(buffered);
         if (buffered.refCnt() == 1) {
-            // The cumulator only appends, and a busy client may never end a read at a frame boundary.
+            // Compact the buffer. Netty's cumulator only appends, and a busy client's input may never stop at a frame
+            // boundary, where the buffer would be released.
             buffered.discardSomeReadBytes();
         }
-        loop.sockets().keepInput(link, buffered.capacity());
+        loop.sockets().trackInput(socket, buffered.capacity());
     }
 
     /** Drops the bytes that were read and not delivered. */
     void releaseBuffer() {
-        loop.sockets().releaseInput(link);
+        loop.sockets().releaseInput(socket);
         buffered.release();
         buffered = Unpooled.EMPTY_BUFFER;
     }
 
-    /** Enables or disables reading, according to the connection's credit. */
+    /** Enables or disables reading, according to the connection's flow control. */
     void updateReading() {
-        if (link.credit() != null) {
+        if (socket.credit() != null) {
             context.channel()
                     .config()
-                    .setAutoRead(link.lingers()
-                            || (!pacer.isWaiting() && link.credit().wantsBytes(buffered.readableBytes())));
+                    .setAutoRead(socket.isHalfClosed()
+                            || (!pacer.isWaiting() && socket.credit().wantsBytes(buffered.readableBytes())));
         }
     }
 
@@ -282,7 +287,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void resumeReading() {
-        if (link.credit().tryResumeReading()) {
+        if (socket.credit().tryResumeReading()) {
             offerWaitingFrames();
         }
     }
@@ -296,14 +301,14 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext unused) {
         if (context.channel().isWritable()) {
-            link.onWritable();
+            socket.onWritable();
         }
         updateReading();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
-        if (link.credit() != null && (link.credit().liftQuota() || pacer.isWaiting())) {
+        if (socket.credit() != null && (socket.credit().liftQuota() || pacer.isWaiting())) {
             deliverFrames();
             loop.endBurstLater();
         }

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * An in-process client connection without a socket, on behalf of a user of another port. It has the same limits,
- * permissions, ordering and metrics as any client from that user's address. Its session stays alive without pings for
- * as long as this connection is open.
+ * A client connection without a socket. The server opens it on behalf of a user of another port, such as a user of the web console. It has
+ * the same limits, permissions, ordering and metrics as any client from that user's address. Its session stays alive without pings for as
+ * long as this connection is open.
  *
  * <p>Owned by its event loop, except for {@link #send}.
  */
@@ -29,13 +29,13 @@ public final class InProcessClient implements AddressedClientLink {
     private final InetSocketAddress peer;
     private final int frameBytesMax;
     private final Consumer<byte[]> onFrame;
-    private final Consumer<String> onEnd;
-    /** The frames that arrived while the shard was not accepting frames. */
+    private final Consumer<String> onClosed;
+    /** The frames that arrived while the {@link SessionShard}, which processes the requests, was not accepting frames. */
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
 
     private final WireOutput output = new WireOutput();
-    private boolean wanted = true;
-    private boolean ended;
+    private boolean acceptsFrames = true;
+    private boolean closed;
     private SessionShard shard;
     private Connection connection;
 
@@ -45,26 +45,26 @@ public final class InProcessClient implements AddressedClientLink {
             InetSocketAddress peer,
             int frameBytesMax,
             Consumer<byte[]> onFrame,
-            Consumer<String> onEnd) {
+            Consumer<String> onClosed) {
         this.loop = loop;
         this.authenticator = authenticator;
         this.peer = peer;
         this.frameBytesMax = frameBytesMax;
         this.onFrame = onFrame;
-        this.onEnd = onEnd;
+        this.onClosed = onClosed;
     }
 
     void enter(List<AuthId> verified) {
         String refusal = loop.limits().enter(peer.getAddress());
         if (refusal != null) {
             loop.onConnectionRefused();
-            ended = true;
-            onEnd.accept(refusal);
+            closed = true;
+            onClosed.accept(refusal);
             return;
         }
         shard = loop.shard();
         if (shard == null) {
-            end("This server is not serving clients");
+            closeWith("This server is not serving clients");
             return;
         }
         AuthId address = new AuthId("ip", AddressedClientLink.ipOf(peer));
@@ -81,7 +81,7 @@ public final class InProcessClient implements AddressedClientLink {
     }
 
     private void deliverWaiting() {
-        while (wanted && !ended && !waiting.isEmpty()) {
+        while (acceptsFrames && !closed && !waiting.isEmpty()) {
             deliver(waiting.remove());
         }
     }
@@ -95,16 +95,16 @@ public final class InProcessClient implements AddressedClientLink {
             loop.endBurstLater();
         } else {
             shard.onClosed(connection);
-            end(problem);
+            closeWith(problem);
         }
     }
 
-    private void end(String reason) {
-        if (!ended) {
-            ended = true;
+    private void closeWith(String reason) {
+        if (!closed) {
+            closed = true;
             waiting.clear();
             loop.limits().leave(peer.getAddress());
-            onEnd.accept(reason);
+            onClosed.accept(reason);
         }
     }
 
@@ -141,7 +141,7 @@ public final class InProcessClient implements AddressedClientLink {
         return true;
     }
 
-    /** Always true, so that the session counts as active in every heartbeat report. */
+    /** Always true, so that the session counts as active and does not expire. */
     @Override
     public boolean madeProgress() {
         return true;
@@ -152,13 +152,13 @@ public final class InProcessClient implements AddressedClientLink {
         return 0;
     }
 
-    /** Never called: this link has no read quota. */
+    /** Never called: this connection has no read quota, the limit on how much a socket may deliver in one event-loop iteration. */
     @Override
     public void readLater() {}
 
     @Override
     public void abort(String reason) {
-        end(reason);
+        closeWith(reason);
     }
 
     @Override
@@ -180,13 +180,13 @@ public final class InProcessClient implements AddressedClientLink {
 
     @Override
     public void close() {
-        end("The session has ended");
+        closeWith("The session has ended");
     }
 
     @Override
-    public void wantFrames(boolean now) {
-        wanted = now;
-        if (now && !waiting.isEmpty()) {
+    public void wantFrames(boolean wanted) {
+        acceptsFrames = wanted;
+        if (wanted && !waiting.isEmpty()) {
             loop.execute(this::deliverWaiting); // Deferred, to avoid re-entering the shard.
         }
     }

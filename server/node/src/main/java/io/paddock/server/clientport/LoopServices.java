@@ -9,15 +9,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The state and services that the connections of one event loop share. Notifies the loop's shard when a burst of reads ends and when
- * its deadline has passed. Owned by that loop.
+ * The state and services that the connections of one event loop share. Owned by that loop.
+ *
+ * <p>While the server is serving, the loop has a shard ({@link SessionShard}), which processes the requests of the loop's connections. A
+ * burst is the set of frames that the loop reads after one poll of its sockets. This class notifies the shard when a burst is complete, and
+ * when the shard's deadline for deferred work has passed.
  */
 final class LoopServices {
 
     /**
-     * After this many frames, the shard processes requests without waiting for the end of the burst, so that the replica receives
-     * writes while the loop continues to read. An overloaded shard skips this: each round would use its full time budget, and the last
-     * socket would wait for all rounds.
+     * After this many frames, the shard processes requests without waiting for the end of the burst, so that the replica receives writes
+     * while the loop continues to read. This is skipped while the shard is overloaded. Each such call would then use the shard's full time
+     * budget, which would delay the sockets that have not been read yet.
      */
     private static final int BURST_PART_FRAMES = 128;
 
@@ -25,7 +28,7 @@ final class LoopServices {
     private final EventExecutor executor;
     private final ConnectionLimits limits;
     private final SocketMemory sockets;
-    private final WordPort words;
+    private final WordPort commands;
     private final Consumer<Throwable> onFailure;
     private final Runnable endBurst = this::endBurst;
     private final Runnable onDeadline = this::onDeadline;
@@ -46,13 +49,13 @@ final class LoopServices {
             EventExecutor executor,
             ConnectionLimits limits,
             SocketMemory sockets,
-            WordPort words,
+            WordPort commands,
             Consumer<Throwable> onFailure) {
         this.meter = meter;
         this.executor = executor;
         this.limits = limits;
         this.sockets = sockets;
-        this.words = words;
+        this.commands = commands;
         this.onFailure = onFailure;
     }
 
@@ -78,10 +81,13 @@ final class LoopServices {
     }
 
     WordPort words() {
-        return words;
+        return commands;
     }
 
-    /** Closes all connections of the previous shard, without responses to their outstanding requests. */
+    /**
+     * Replaces the shard; null means that the server stops serving. Closes all connections of the previous shard, without responses to
+     * their outstanding requests.
+     */
     void use(SessionShard next) {
         if (shard != null) {
             shard.closeAll();
@@ -111,13 +117,13 @@ final class LoopServices {
         return scratch;
     }
 
-    void tookFrame() {
+    void onFrameDelivered() {
         burstFrames++;
     }
 
     /**
-     * Called after a connection has delivered its frames. The burst ends after the loop has read every ready socket, so that all their
-     * requests share one hold of the tree lock and one submission.
+     * Called after a connection has delivered its frames. The burst is completed only after the loop has read every ready socket. So the
+     * shard takes the tree lock once for all their requests, and submits their writes as one batch.
      */
     void endBurstLater() {
         if (!burstOpen) {
@@ -140,7 +146,7 @@ final class LoopServices {
     }
 
     /**
-     * Lets the shard do the work that has become ready. An overloaded shard is skipped, because it does that work at its deadline
+     * Lets the shard do the work that has become ready. An overloaded shard is skipped, because its deadline timer triggers that work
      * anyway.
      */
     void continueBurst() {
@@ -149,12 +155,12 @@ final class LoopServices {
         }
     }
 
-    /** Schedules the shard's deadline, because a disconnect can leave deferred work. */
+    /** Starts the timer for the shard's deadline, because a disconnect can leave the shard with deferred work. */
     void onDisconnected() {
         guarded(serving -> {});
     }
 
-    /** Calls the shard, if there is one, and then schedules its deadline. */
+    /** Runs the action on the shard, if there is one, and then starts the timer for the shard's deadline. Treats any exception as fatal. */
     @SuppressWarnings("FutureReturnValueIgnored") // The task handles its own failure.
     void guarded(Consumer<SessionShard> action) {
         try {

@@ -26,23 +26,23 @@ final class RecordBoundaries {
         return tls.prefersArray(bytes);
     }
 
-    /** Returns how many of these bytes the caller must write next. They must not end within the length field of a frame. */
-    int nextPiece(byte[] bytes, int from, int length) {
+    /** Returns how many of these bytes the caller must write next. The given bytes must not end within the length field of a frame. */
+    int nextChunkBytes(byte[] bytes, int from, int length) {
         if (restOfFrame == 0) {
             if (hasUnflushedFrame) {
-                socket.beginJoining();
+                socket.beginMerging();
                 context.flush(); // Netty ends the record here.
             }
             hasUnflushedFrame = true;
             restOfFrame = Integer.BYTES + ByteBuffer.wrap(bytes).getInt(from);
         }
-        int piece = Math.min(length, restOfFrame);
-        restOfFrame -= piece;
-        return piece;
+        int chunkBytes = Math.min(length, restOfFrame);
+        restOfFrame -= chunkBytes;
+        return chunkBytes;
     }
 
     void onFlushed() {
         hasUnflushedFrame = false;
-        socket.endJoining();
+        socket.endMerging();
     }
 }

@@ -8,7 +8,10 @@ import io.paddock.server.flow.Hold;
 import io.paddock.server.session.connection.Connection;
 import java.util.concurrent.TimeUnit;
 
-/** Delays the requests of one socket to enforce {@link RequestRates}. The socket is not read during a delay. Owned by the event loop. */
+/**
+ * Delays the requests of one socket to enforce {@link RequestRates}. Each request reserves a time slot and waits for it. The server does
+ * not read from the socket during that wait. Owned by the event loop.
+ */
 final class RequestPacer {
 
     /**
@@ -18,8 +21,8 @@ final class RequestPacer {
     private static final int WAITS_PER_SESSION_TIMEOUT = 8;
 
     /**
-     * With shorter waits, timers and system calls would dominate the cost. The following requests use the time slots that passed
-     * during the wait.
+     * With shorter waits, timers and system calls would dominate the cost. A longer wait does not lower the rate, because the following
+     * requests use the time slots that passed meanwhile.
      */
     private static final long WAIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -33,7 +36,7 @@ final class RequestPacer {
 
     private boolean waiting;
 
-    /** @param resume offers the waiting frames again */
+    /** @param resume delivers the waiting frames when a wait is over */
     RequestPacer(RequestRates rates, LoopServices loop, Channel channel, Runnable resume) {
         this.rates = rates;
         this.loop = loop;
@@ -45,21 +48,21 @@ final class RequestPacer {
      * Returns false if the frame at the buffer's reader index must wait. A long frame waits as soon as its header has arrived, so it
      * holds no shared memory meanwhile. A client that has disconnected does not wait, because its last frame may close its session.
      *
-     * @param connection null before the socket has joined a shard
+     * @param connection null until the socket has been registered with the {@code SessionShard} of its event loop
      */
     boolean allows(Connection connection, ByteBuf frames) {
         if (!rates.isLimited() || connection == null || connection.sessionId() == 0 || !channel.isActive()) {
             return true;
         }
-        if (!reserved && counts(frames)) {
+        if (!reserved && isRateLimited(frames)) {
             reserved = true;
             long waitNanosMax = TimeUnit.MILLISECONDS.toNanos(connection.timeoutMs()) / WAITS_PER_SESSION_TIMEOUT;
             long waitNanos = rates.reserve(connection.identities(), waitNanosMax);
             if (waitNanos > 0) {
                 waitFor(Math.max(waitNanos, WAIT_NANOS_MIN));
                 if (authenticates(frames)) {
-                    // Authentication frames do not count as session activity, and the client's pings are queued behind
-                    // them.
+                    // Mark the session as active. Authentication frames do not count as session activity, and the
+                    // client's pings are queued behind them.
                     loop.guarded(shard ->
                             connection.onActive(shard.services().clock().nowMs()));
                 }
@@ -68,7 +71,7 @@ final class RequestPacer {
         return !waiting;
     }
 
-    private static boolean counts(ByteBuf frames) {
+    private static boolean isRateLimited(ByteBuf frames) {
         if (frames.readableBytes() < Integer.BYTES + RequestHeader.BYTES) {
             return false;
         }
@@ -88,13 +91,13 @@ final class RequestPacer {
     private void waitFor(long nanos) {
         waiting = true;
         loop.guarded(shard -> shard.flow().onHold(Hold.RATE_LIMIT));
-        Runnable end = () -> {
+        Runnable onWaitOver = () -> {
             waiting = false;
             if (channel.isActive()) {
                 loop.run(resume);
             }
         };
-        var unused = channel.eventLoop().schedule(end, nanos, TimeUnit.NANOSECONDS);
+        var unused = channel.eventLoop().schedule(onWaitOver, nanos, TimeUnit.NANOSECONDS);
     }
 
     void onFrameDelivered() {

@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the requests per second of each address and each identity, over all event loops. Each request reserves the next free time slot of its
- * address and its identities, so their connections take turns. Thread-safe.
+ * Limits the requests per second of each address and each identity, over all event loops. Each request reserves the next free time slot of
+ * its address and its identities, so connections with the same address or identity share the rate fairly. Thread-safe.
  */
 public final class RequestRates {
 
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A client that was idle may use the unused slots of this period in one burst. */
+    /** A client that was idle may save up unused time slots for at most this long, and then use them in one burst. */
     private static final long BURST_NANOS = SECOND_NANOS;
 
     /** Bounds the work for a connection with thousands of identities. */
@@ -25,7 +25,7 @@ public final class RequestRates {
     private final long identitySlotNanos;
     private final LongSupplier nanos;
 
-    /** The end of the last reserved slot. An address is an identity of the scheme {@code ip}. */
+    /** For each identity, the time at which its last reserved slot ends. An address is an identity of the scheme {@code ip}. */
     private final ConcurrentHashMap<AuthId, Long> reservedUntil = new ConcurrentHashMap<>();
 
     private final AtomicLong nextCleanupNanos;

@@ -23,15 +23,21 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Links one client's socket to its connection in a shard: delivers its frames, sends its output and closes it. Owned by the event loop. */
+/**
+ * Connects one client's socket to a shard ({@link SessionShard}), which processes the requests of all connections of one event loop.
+ * Delivers the socket's frames to the shard, sends the shard's output, and closes the socket.
+ *
+ * <p>A socket joins the shard by registering a {@link Connection} there. The loop has a shard only while the server is serving. A socket
+ * may carry a command (a four-letter command or an admin request) instead of a session. Owned by the event loop.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
 final class SocketLink implements AddressedClientLink {
 
-    /** How long a client may take to receive the last bytes, or one piece of a command's response. */
+    /** How long a client may take to receive the last bytes before a close, or one chunk of the response to a four-letter command. */
     static final long LINGER_MS = 5_000;
 
     /** Netty does not pool buffers above 1 MB. Each larger buffer would be a new allocation, which the JVM must zero first. */
-    private static final int PIECE_BYTES_MAX = 512 << 10;
+    private static final int CHUNK_BYTES_MAX = 512 << 10;
 
     /** The TLS engine with its session and keys takes about 8 KB. The rest is for an incomplete record. */
     private static final int TLS_HEAP_BYTES = 16 << 10;
@@ -52,7 +58,7 @@ final class SocketLink implements AddressedClientLink {
     private final long acceptedNanos;
     private FrameHandler reader;
 
-    /** Both are null until the connection has joined a shard. */
+    /** This field and the next are null until the connection has joined a shard. */
     private SessionShard shard;
 
     private Connection connection;
@@ -66,11 +72,11 @@ final class SocketLink implements AddressedClientLink {
     /** Cancelled on close, because it would otherwise keep the closed connection in memory. */
     private ScheduledFuture<?> timer;
 
-    private boolean command;
+    private boolean carriesCommand;
     private boolean ignoresInput;
     private boolean aborted;
-    private boolean lingersOnClose;
-    private boolean lingers;
+    private boolean halfClosesFirst;
+    private boolean halfClosed;
 
     private long writes;
 
@@ -98,7 +104,7 @@ final class SocketLink implements AddressedClientLink {
 
     // Called by the handlers.
 
-    void readBy(FrameHandler handler) {
+    void setReader(FrameHandler handler) {
         reader = handler;
     }
 
@@ -135,7 +141,7 @@ final class SocketLink implements AddressedClientLink {
 
     /** Returns true if neither a frame nor a command has arrived. */
     boolean isUnused() {
-        return !command && (connection == null || connection.phase() == Connection.Phase.NEW);
+        return !carriesCommand && (connection == null || connection.phase() == Connection.Phase.NEW);
     }
 
     void deliver(byte[] frame, int length) {
@@ -149,18 +155,18 @@ final class SocketLink implements AddressedClientLink {
     }
 
     /**
-     * Marks the connection as carrying a command. From now on {@link #close} does nothing: the command outlives a role change, and
-     * closes the socket after its response.
+     * Marks the connection as carrying a command. From now on {@link #close} does nothing, so that a change of the server's role does not
+     * interrupt the command. The command's handler closes the socket after the response.
      */
     void onCommand() {
-        command = true;
+        carriesCommand = true;
         if (connection != null && !connection.isDisconnected()) {
             connection.moveTo(Connection.Phase.COMMAND);
             connection.stats().received();
         }
     }
 
-    boolean isRead() {
+    boolean isReading() {
         return context.channel().config().isAutoRead();
     }
 
@@ -173,10 +179,10 @@ final class SocketLink implements AddressedClientLink {
     }
 
     /**
-     * Returns true if frames may be delivered. The shard disconnects a client before its next flush closes the socket, and memory that
-     * a frame reserved in between would never be released.
+     * Returns true if frames may be delivered. The shard marks a connection as disconnected some time before the socket closes. A frame
+     * that was delivered in between would reserve memory that is never released.
      */
-    boolean takesFrames() {
+    boolean acceptsFrames() {
         return !ignoresInput && (connection == null || !connection.isDisconnected());
     }
 
@@ -204,8 +210,8 @@ final class SocketLink implements AddressedClientLink {
     }
 
     /**
-     * Returns true if the client is gone. Clients ping after 1/3 of the session timeout, and give up the connection themselves after 2/3. Time in
-     * which the server does not read the connection counts as activity.
+     * Returns true if the client is gone. Clients ping after 1/3 of the session timeout, and drop a connection that has been idle for 2/3
+     * of that timeout. While the server has paused reading from the connection, the client counts as active.
      */
     boolean isDead(long unusedMsMax) {
         if (!context.channel().isActive()) {
@@ -232,7 +238,7 @@ final class SocketLink implements AddressedClientLink {
                         "it has been silent for too long, and a new connection from its address needs its place (maxClientCnxns, maxCnxns)"));
         noteCause(DisconnectCause.SILENT_CLIENT);
         ignoreInput();
-        context.pipeline().firstContext().close(); // Bypasses TLS, which would wait until it has sent its last message.
+        context.pipeline().firstContext().close(); // Bypasses the TLS handler, which would wait to send close_notify.
         loop.guarded(serving -> serving.services().listener().deadConnectionClosed());
     }
 
@@ -296,21 +302,21 @@ final class SocketLink implements AddressedClientLink {
 
     @Override
     public void lingerOnClose() {
-        lingersOnClose = true;
+        halfClosesFirst = true;
     }
 
     @Override
     public void send(byte[] bytes, int from, int length) {
         for (int done = 0; done < length && !aborted; writes++) {
-            int piece = Math.min(length - done, PIECE_BYTES_MAX);
+            int chunkBytes = Math.min(length - done, CHUNK_BYTES_MAX);
             if (records != null) {
-                piece = records.nextPiece(bytes, from + done, piece);
+                chunkBytes = records.nextChunkBytes(bytes, from + done, chunkBytes);
             }
-            ByteBuf copy = records != null && records.prefersArray(piece)
-                    ? Unpooled.copiedBuffer(bytes, from + done, piece)
-                    : context.alloc().directBuffer(piece).writeBytes(bytes, from + done, piece);
+            ByteBuf copy = records != null && records.prefersArray(chunkBytes)
+                    ? Unpooled.copiedBuffer(bytes, from + done, chunkBytes)
+                    : context.alloc().directBuffer(chunkBytes).writeBytes(bytes, from + done, chunkBytes);
             context.write(copy, context.voidPromise());
-            done += piece;
+            done += chunkBytes;
         }
     }
 
@@ -392,17 +398,17 @@ final class SocketLink implements AddressedClientLink {
 
     private void onSaslResult(SaslStepResult step) {
         loop.guarded(serving -> {
-            shard.onSaslResult(connection, step); // Does nothing if the connection belongs to an earlier term.
+            shard.onSaslResult(connection, step); // Does nothing if that shard has been replaced.
             serving.endOfBurst();
         });
     }
 
     @Override
     public void close() {
-        if (lingersOnClose) {
-            lingersOnClose = false;
+        if (halfClosesFirst) {
+            halfClosesFirst = false;
             closeOutput(() -> {});
-        } else if (!command) {
+        } else if (!carriesCommand) {
             ignoreInput();
             context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             if (context.channel().isActive()) {
@@ -414,7 +420,7 @@ final class SocketLink implements AddressedClientLink {
     @Override
     public void closeOutput(Runnable onClosed) {
         ignoreInput();
-        lingers = true;
+        halfClosed = true;
         reader.updateReading();
         setTimer(LINGER_MS, () -> context.close());
         context.channel().closeFuture().addListener(closed -> onClosed.run());
@@ -426,9 +432,9 @@ final class SocketLink implements AddressedClientLink {
         });
     }
 
-    /** Returns true after {@link #closeOutput}. The socket must then be read regardless of the credit. */
-    boolean lingers() {
-        return lingers;
+    /** Returns true after {@link #closeOutput}. The socket must then be read regardless of flow control. */
+    boolean isHalfClosed() {
+        return halfClosed;
     }
 
     @Override

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory of one event loop's sockets that no session accounts for: sockets without a session, and incomplete requests. At
- * either limit the loop closes the socket that has waited longest. So a new client or a four-letter command is always admitted. Owned
- * by the event loop.
+ * Limits two kinds of memory in one event loop: the heap of sockets that have no session, and the buffers of incomplete requests. When
+ * either limit is reached, the loop closes the socket that has waited longest. So a new client or a four-letter command is always admitted.
+ * Owned by the event loop.
  */
 final class SocketMemory {
 
-    /** A loop keeps this many sockets without a session even if the memory is full, so that each has time to send its first bytes. */
+    /** A loop keeps this many sockets without a session even at the memory limit, so that each has time to send its first bytes. */
     static final int SESSIONLESS_MIN = 64;
 
     private final ClientMemory memory;
@@ -36,9 +36,9 @@ final class SocketMemory {
         this.allInputBytes = allInputBytes;
     }
 
-    void addSessionless(SocketLink link) {
-        int bytes = link.heapBytes();
-        sessionless.put(link, bytes);
+    void addSessionless(SocketLink socket) {
+        int bytes = socket.heapBytes();
+        sessionless.put(socket, bytes);
         memory.addSessionless(bytes);
         while (sessionless.size() > SESSIONLESS_MIN && memory.usedBytes() > memory.limitBytes()) {
             SocketLink oldest = sessionless.keySet().iterator().next();
@@ -50,23 +50,23 @@ final class SocketMemory {
     }
 
     /** Called when the socket has requested a session or has closed. */
-    void removeSessionless(SocketLink link) {
-        Integer bytes = sessionless.remove(link);
+    void removeSessionless(SocketLink socket) {
+        Integer bytes = sessionless.remove(socket);
         if (bytes != null) {
             memory.addSessionless(-bytes);
         }
     }
 
     /** Records that the socket holds a buffer of this size until more bytes arrive. This may close other sockets, but never this socket. */
-    void keepInput(SocketLink link, int bytes) {
-        releaseInput(link);
-        inputs.put(link, bytes);
+    void trackInput(SocketLink socket, int bytes) {
+        releaseInput(socket);
+        inputs.put(socket, bytes);
         addInput(bytes);
-        // Only loops with much buffered input close sockets.
+        // The limit covers all loops, but a loop closes sockets only if it holds a large part of the buffered input.
         while (allInputBytes.get() > inputBytesMax && ownInputBytes > ownInputBytesMin && inputs.size() > 1) {
-            // A socket that the server does not read cannot make progress, so it is closed last.
+            // Close sockets under backpressure last, because the server itself keeps their requests from completing.
             SocketLink stalled = inputs.keySet().stream()
-                    .filter(each -> !each.equals(link) && each.isRead())
+                    .filter(each -> !each.equals(socket) && each.isReading())
                     .findFirst()
                     .orElseGet(() -> inputs.keySet().iterator().next());
             releaseInput(stalled);
@@ -75,8 +75,8 @@ final class SocketMemory {
         }
     }
 
-    void releaseInput(SocketLink link) {
-        Integer bytes = inputs.isEmpty() ? null : inputs.remove(link);
+    void releaseInput(SocketLink socket) {
+        Integer bytes = inputs.isEmpty() ? null : inputs.remove(socket);
         if (bytes != null) {
             addInput(-bytes);
         }

@@ -6,20 +6,21 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 
 /**
- * Passes TLS records to the socket and counts these writes, whose number differs from the number of the shard's writes. It can merge
- * small records to save buffers and system calls. Owned by the event loop of its connection.
+ * Passes encrypted TLS records to the socket, and counts these writes. The TLS handler merges and splits data, so the count differs from
+ * the number of plaintext writes. This handler can also merge small records to save buffers and system calls. Owned by the event loop of
+ * its connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline or the caller's promise.
 final class SocketWrites extends ChannelOutboundHandlerAdapter {
 
-    private static final int JOINED_BYTES_MAX = 16 << 10;
+    private static final int MERGED_BYTES_MAX = 16 << 10;
 
     private ChannelHandlerContext context;
     private long count;
-    private boolean joining;
+    private boolean merging;
 
-    /** Null unless records are waiting for {@link #endJoining}. */
-    private ByteBuf joined;
+    /** Null unless records are waiting for {@link #endMerging}. */
+    private ByteBuf merged;
 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
@@ -30,30 +31,33 @@ final class SocketWrites extends ChannelOutboundHandlerAdapter {
         return count;
     }
 
-    /** Call {@link #endJoining} before the loop's task ends. Until then, a write's promise may complete early. */
-    void beginJoining() {
-        joining = true;
+    /**
+     * Starts merging small records. The caller must call {@link #endMerging} within the same event-loop task. Until then, the promise of a
+     * write may complete before its bytes are sent.
+     */
+    void beginMerging() {
+        merging = true;
     }
 
-    void endJoining() {
-        if (joining) {
-            joining = false;
-            writeJoined();
+    void endMerging() {
+        if (merging) {
+            merging = false;
+            writeMerged();
             context.flush();
         }
     }
 
     @Override
     public void write(ChannelHandlerContext unused, Object message, ChannelPromise promise) {
-        if (joining && message instanceof ByteBuf record && record.readableBytes() < JOINED_BYTES_MAX) {
-            if (joined != null && joined.readableBytes() + record.readableBytes() > JOINED_BYTES_MAX) {
-                writeJoined();
+        if (merging && message instanceof ByteBuf record && record.readableBytes() < MERGED_BYTES_MAX) {
+            if (merged != null && merged.readableBytes() + record.readableBytes() > MERGED_BYTES_MAX) {
+                writeMerged();
             }
-            joined = (joined == null ? context.alloc().directBuffer() : joined).writeBytes(record);
+            merged = (merged == null ? context.alloc().directBuffer() : merged).writeBytes(record);
             record.release();
             promise.trySuccess();
         } else {
-            writeJoined();
+            writeMerged();
             count++;
             context.write(message, promise);
         }
@@ -61,15 +65,15 @@ final class SocketWrites extends ChannelOutboundHandlerAdapter {
 
     @Override
     public void flush(ChannelHandlerContext unused) {
-        if (!joining) {
+        if (!merging) {
             context.flush();
         }
     }
 
-    private void writeJoined() {
-        if (joined != null) {
-            ByteBuf records = joined;
-            joined = null;
+    private void writeMerged() {
+        if (merged != null) {
+            ByteBuf records = merged;
+            merged = null;
             count++;
             context.write(records, context.voidPromise());
         }

@@ -6,12 +6,12 @@
  *   <li>{@link ClientTls} installs the handlers that decrypt, if the port has TLS.
  *   <li>{@link FourLetterHandler} responds to a four-letter command, or removes itself. For an admin request, it first adds
  *       {@link AdminRequestHandler}.
- *   <li>{@link FrameHandler} splits the stream into frames for the loop's {@code SessionShard}.
- *   <li>{@link AdmissionHandler} enforces the connection limits, and installs the others.
+ *   <li>{@link FrameHandler} splits the stream into frames for the loop's shard ({@code SessionShard}), which processes the requests.
+ *   <li>{@link AdmissionHandler} enforces the connection limits, and installs the other handlers.
  * </ol>
  *
- * <p>{@link SocketMemory} bounds sockets without a session and incomplete requests. {@link RequestPacer} enforces the rate limits, and
- * {@link DeadConnections} closes dead connections that block new ones at a connection limit.
+ * <p>{@link SocketMemory} bounds the memory of sockets without a session and of incomplete requests. {@link RequestPacer} enforces the rate
+ * limits, and {@link DeadConnections} closes dead connections when a connection limit would otherwise refuse a new connection.
  *
  * <p>The shard responds through {@link SocketLink}. Reference-counted buffers do not leave this package.
  *
