@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Authentication and ACL checks (server semantics, section 8; operations, section 3.4).
+ * The settings for authentication and ACL checks (server semantics, section 8; operations, section 3.4).
  *
- * @param eagerAclCheck the server that a client is connected to checks the ACLs of a write against its own tree before it forwards the
- *     write
- * @param trustForwardedFor the AdminServer takes the client address from {@code X-Forwarded-For}
- * @param providers the classes of additional schemes, and the options of custom providers, by the suffix of their key
+ * @param eagerAclCheck true if a server checks the ACLs of a client's write against its own tree before it forwards the write to the leader
+ * @param trustForwardedFor true if the AdminServer takes the client address from {@code X-Forwarded-For}
+ * @param providers the values of the {@code authProvider} keys, by key suffix: the classes of additional schemes, and the options of custom
+ *     providers
  * @param providerTimeoutMs how long a client waits for a custom provider
  * @param policyFile null without an access policy
  * @param sessionSecretFile null without a session secret
@@ -38,7 +38,10 @@ public record AccessConfig(
     private static final String X509_PROVIDER = PROVIDERS + "X509AuthenticationProvider";
     private static final String ENSEMBLE_PROVIDER = PROVIDERS + "EnsembleAuthenticationProvider";
 
-    /** The names of ZooKeeper's provider classes, which stand for built-in schemes. */
+    /**
+     * The names of ZooKeeper's provider classes. In the configuration, such a name selects the equivalent scheme that is built into
+     * Paddock.
+     */
     public static final Set<String> BUILT_IN_PROVIDERS = Set.of(
             SASL_PROVIDER,
             X509_PROVIDER,

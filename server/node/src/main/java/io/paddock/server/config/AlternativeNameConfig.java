@@ -11,8 +11,8 @@ import java.util.regex.PatternSyntaxException;
  * Selects the subject alternative name that identifies a client.
  *
  * @param kind the type of the name (RFC 5280, GeneralName): 1 for an email address, 2 for a DNS name, 6 for a URI
- * @param chosen selects one of the names of that type
- * @param part extracts the ID from that name
+ * @param chosen the pattern that selects one of the certificate's names of that type
+ * @param part the pattern that extracts the client's ID from the selected name
  * @param group the capturing group of {@code part}; 0 for the whole match
  */
 public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int group) {
@@ -22,8 +22,9 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
     private static final int KIND_MAX = 8;
 
     /**
-     * Returns null if the subject identifies a client. With TLS, an invalid setting prevents the start: clients may share a subject,
-     * so falling back to it would give them each other's permissions.
+     * Reads the settings. Returns null if clients are identified by the certificate's subject instead. If clients use TLS, an invalid
+     * setting prevents the start. Falling back to the subject would be unsafe, because clients that share a subject would get each other's
+     * permissions.
      */
     static AlternativeNameConfig read(Settings settings, boolean clientTls) {
         Problem.Severity severity = clientTls ? Problem.Severity.INVALID : Problem.Severity.WARN;
@@ -63,11 +64,11 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
     private static Pattern pattern(Settings settings, Key key, boolean used) {
         try {
             return Pattern.compile(settings.text(key));
-        } catch (PatternSyntaxException wrong) {
+        } catch (PatternSyntaxException invalid) {
             settings.report(
                     used ? Problem.Severity.INVALID : Problem.Severity.WARN,
                     settings.find(key),
-                    "This is not a valid regular expression: " + wrong.getDescription(),
+                    "This is not a valid regular expression: " + invalid.getDescription(),
                     "a pattern such as .*");
             return Pattern.compile(key.fallback());
         }

@@ -31,7 +31,7 @@ public final class BindFailure {
         if (reason.contains("in use")) {
             return reason + ". Stop the process that uses the port, or change " + portKey;
         }
-        if (isForeign(address.getAddress())) {
+        if (isNonLocal(address.getAddress())) {
             return address.getAddress().getHostAddress() + " is not an address of this machine. " + addressAdvice;
         }
         if (reason.contains("Permission denied") && address.getPort() < 1024) {
@@ -52,7 +52,7 @@ public final class BindFailure {
                 + " quorumListenOnAllIPs=true";
     }
 
-    private static boolean isForeign(InetAddress address) {
+    private static boolean isNonLocal(InetAddress address) {
         try {
             return !address.isAnyLocalAddress()
                     && !address.isLoopbackAddress()

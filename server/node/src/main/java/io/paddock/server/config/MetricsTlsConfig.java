@@ -10,14 +10,14 @@ import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import java.util.List;
 
-/** The HTTPS port of the Prometheus provider. */
+/** The settings for the HTTPS port of the Prometheus metrics provider. */
 public record MetricsTlsConfig(int port, TlsSettings tls) {
 
     private static final String NOT_OPENED = "; metricsProvider.httpsPort is not opened";
 
     /**
-     * Returns null, with a warning, if the stores are unusable. The server still starts, because ZooKeeper 3.9 ignores these keys. The
-     * port never falls back to plaintext.
+     * Returns null, with a warning, if the key store or the trust store is unusable. The server still starts, because ZooKeeper 3.9 ignores
+     * these keys. The port never falls back to plaintext.
      */
     static MetricsTlsConfig read(Settings settings, int port) {
         try {

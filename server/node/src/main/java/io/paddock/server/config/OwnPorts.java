@@ -18,7 +18,7 @@ import java.util.function.Function;
 /**
  * The client addresses in this server's own {@code server.N} line (operations, section 4.1).
  *
- * @param at the line; null if there is none
+ * @param at the {@code server.N} line; null if there is none
  * @param plain the plaintext address; null if the line has none
  * @param secure the TLS address; null if the line has none
  */
@@ -43,20 +43,21 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
         InetSocketAddress secure =
                 address(settings, own, peer.secureClient(), "secure client address", ListenConfig::secureAddress);
         if (Members.isCommitted(settings)) {
-            // A port in the static file wins over one in the line. Within the line, TLS wins.
-            secure = unlessTaken(
+            // The lines come from a committed reconfig. If two client ports conflict, a port in the static file takes
+            // precedence over a port in the line. Within the line, the TLS port takes precedence.
+            secure = unlessPortInUse(
                     settings, own, metrics, secure, plain == null ? ListenConfig.clientAddress(settings) : null);
-            plain = unlessTaken(
+            plain = unlessPortInUse(
                     settings, own, metrics, plain, secure == null ? ListenConfig.secureAddress(settings) : secure);
         }
         return new OwnPorts(own.at(), plain, secure);
     }
 
     /**
-     * Returns the client address, or null if the server needs its port for something else. The server then still starts and votes, so
-     * that a reconfig can correct the committed line.
+     * Returns the client address, or null if this server already uses that port for another purpose. In that case the server still starts
+     * and votes, so that a reconfig can correct the {@code server.N} line.
      */
-    private static InetSocketAddress unlessTaken(
+    private static InetSocketAddress unlessPortInUse(
             Settings settings,
             MemberLine own,
             MetricsConfig metrics,
@@ -65,30 +66,30 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
         if (client == null || client.getPort() == 0) {
             return client;
         }
-        BiPredicate<String, Integer> takes =
+        BiPredicate<String, Integer> conflictsWith =
                 (host, port) -> port == client.getPort() && PortConflicts.overlap(client.getHostString(), host);
         boolean listensOnAll = settings.flag(Keys.QUORUM_LISTEN_ON_ALL);
-        boolean isTaken = (other != null && takes.test(other.getHostString(), other.getPort()))
+        boolean isInUse = (other != null && conflictsWith.test(other.getHostString(), other.getPort()))
                 || PortConflicts.monitoringPorts(settings, metrics).stream()
-                        .anyMatch(at -> takes.test(at.host(), at.port()))
+                        .anyMatch(at -> conflictsWith.test(at.host(), at.port()))
                 || own.peer().addresses().stream()
-                        .anyMatch(at ->
-                                takes.test(listensOnAll ? PeerLine.ALL_INTERFACES : at.host(), at.electionPort()));
-        if (isTaken) {
+                        .anyMatch(at -> conflictsWith.test(
+                                listensOnAll ? PeerLine.ALL_INTERFACES : at.host(), at.electionPort()));
+        if (isInUse) {
             settings.report(
                     Severity.ERROR,
                     own.at(),
                     "This server uses port " + client.getPort() + " twice, so it starts without that client port",
                     "a reconfig that sets another client port, or another port for the key that uses this one");
         }
-        return isTaken ? null : client;
+        return isInUse ? null : client;
     }
 
     private static InetSocketAddress address(
             Settings settings,
             MemberLine own,
             Peer.ClientAddress client,
-            String what,
+            String description,
             Function<Settings, InetSocketAddress> inFile) {
         if (client == null) {
             return null;
@@ -97,7 +98,7 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
             InetSocketAddress inLine = client.host().equals(PeerLine.ALL_INTERFACES)
                     ? new InetSocketAddress(client.port())
                     : new InetSocketAddress(InetAddress.getByName(client.host()), client.port());
-            return reconcile(settings, own, inLine, what, inFile.apply(settings));
+            return reconcile(settings, own, inLine, description, inFile.apply(settings));
         } catch (UnknownHostException unresolvable) {
             String text = client.host() + ": Name or service not known";
             settings.refuse(own.at(), text, "a host name or address of this machine");
@@ -110,7 +111,7 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
      * Resolved addresses are compared. A wildcard address in the static file matches any address with the same port.
      */
     private static InetSocketAddress reconcile(
-            Settings settings, MemberLine own, InetSocketAddress inLine, String what, InetSocketAddress inFile) {
+            Settings settings, MemberLine own, InetSocketAddress inLine, String description, InetSocketAddress inFile) {
         if (inFile == null) {
             return inLine; // Not set, or invalid and reported elsewhere.
         }
@@ -120,8 +121,9 @@ record OwnPorts(Setting at, InetSocketAddress plain, InetSocketAddress secure) {
         }
         settings.refuse(
                 own.at(),
-                what + " for this server (id = " + own.peer().sid() + ") in static config file is " + format(inFile)
-                        + " is different from " + what + " found in dynamic file: " + format(inLine),
+                description + " for this server (id = " + own.peer().sid() + ") in static config file is "
+                        + format(inFile) + " is different from " + description + " found in dynamic file: "
+                        + format(inLine),
                 "the same address in both, or in one of them");
         return null;
     }

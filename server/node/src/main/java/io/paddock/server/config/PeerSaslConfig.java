@@ -6,13 +6,13 @@ import io.paddock.server.config.parse.Settings;
 /**
  * The settings for SASL authentication between servers (quorum protocol, section 4.8; operations, section 6).
  *
- * @param logsIn this server authenticates on its outgoing connections
- * @param insists this server refuses servers that do not authenticate
+ * @param logsIn true if this server authenticates on its outgoing connections
+ * @param insists true if this server refuses servers that do not authenticate
  * @param ownSection the JAAS section for outgoing connections
  * @param othersSection the JAAS section for incoming connections
  * @param servicePrincipal the Kerberos principal of the other servers; {@code _HOST} stands for each server's host
- * @param officialHosts principals use the canonical host names from DNS instead of the configured names
- * @param fipsMode DIGEST-MD5 is forbidden
+ * @param officialHosts true if principals use the canonical host names from DNS instead of the configured names
+ * @param fipsMode true if DIGEST-MD5 is forbidden
  */
 public record PeerSaslConfig(
         boolean logsIn,

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds two settings of one server that use the same port. Without this check, the bind error would suggest that another process uses
- * the port. A conflict is fatal only if the server cannot start without both ports.
+ * Finds two settings of one server that use the same port. Without this check, the bind error would suggest that another process uses the
+ * port. A conflict is fatal only if the server needs both ports in order to start.
  */
 final class PortConflicts {
 
@@ -162,7 +162,10 @@ final class PortConflicts {
         return first.port() == second.port() && first.port() != 0 && !mayShare && overlap(first.host(), second.host());
     }
 
-    /** Called only for equal ports, so a correct configuration costs no DNS lookup. */
+    /**
+     * Returns true if sockets on these two hosts cannot share a port. Called only for equal ports, so a correct configuration causes no DNS
+     * lookup.
+     */
     static boolean overlap(String firstHost, String secondHost) {
         try {
             InetAddress first = InetAddress.getByName(firstHost);

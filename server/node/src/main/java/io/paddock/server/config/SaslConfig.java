@@ -7,16 +7,16 @@ import io.paddock.server.config.parse.Settings;
  * The settings for SASL authentication (operations, sections 3.4 and 6). The JAAS file itself is read when the server
  * starts.
  *
- * @param configured a JAAS file is set
+ * @param configured true if a JAAS file is set
  * @param section the JAAS section for clients
- * @param schemeOn ACLs can use the {@code sasl} scheme
- * @param required the operator clearly intends clients to authenticate: the section is set, or the scheme is enforced
+ * @param schemeOn true if ACLs can use the {@code sasl} scheme
+ * @param required true if the operator clearly intends clients to authenticate: the section is set, or the scheme is enforced
  * @param superPassword the password of the DIGEST-MD5 user {@code super}, or null
- * @param keepsFailed a client that fails to authenticate stays connected, unauthenticated
- * @param principalRules {@code auth_to_local}
- * @param withHost the ID of a Kerberos principal keeps its host
- * @param withRealm the ID keeps its realm
- * @param needsKerberos the start fails if this machine has no Kerberos configuration
+ * @param keepsFailed true if a client that fails to authenticate stays connected, unauthenticated
+ * @param principalRules the {@code auth_to_local} rules, which map Kerberos principals to IDs
+ * @param withHost true if the ID of a Kerberos principal includes the host
+ * @param withRealm true if the ID of a Kerberos principal includes the realm
+ * @param needsKerberos true if the server must not start without a Kerberos configuration
  * @param renewalPauseMsMin the minimum time between two attempts to renew a ticket
  * @param peers the settings for authentication between servers; null if that is off
  */

@@ -18,15 +18,14 @@ import java.util.regex.Pattern;
 /**
  * The TLS settings for clients and between servers (operations, section 5).
  *
- * @param clients the settings for clients; null if no client port uses TLS, or can use it after a reconfiguration
- * @param clientUnification {@code clientPort} accepts both TLS and plaintext
- * @param clientName the subject alternative name that identifies a client; null if the subject does
- * @param servers the settings between servers; null if they do not use TLS
- * @param serversDial outgoing connections to other servers use TLS ({@code sslQuorum})
- * @param serverUnification this server accepts both TLS and plaintext from other servers
- * @param nativeEngine the native TLS engine is requested for clients
- * @param dropsEarly while this server is not serving, {@code secureClientPort} closes connections before their
- *     handshakes
+ * @param clients the settings for clients; null if no client port uses TLS now, and no reconfiguration can open a TLS port
+ * @param clientUnification true if {@code clientPort} accepts both TLS and plaintext
+ * @param clientName the subject alternative name that identifies a client; null if the certificate's subject identifies a client
+ * @param servers the settings for connections between servers; null if those connections do not use TLS
+ * @param serversDial true if outgoing connections to other servers use TLS ({@code sslQuorum})
+ * @param serverUnification true if this server accepts both TLS and plaintext from other servers
+ * @param nativeEngine true if the native TLS engine is requested for clients
+ * @param dropsEarly true if {@code secureClientPort} closes connections before their handshakes while this server is not serving
  */
 public record TlsConfig(
         TlsSettings clients,
@@ -95,8 +94,8 @@ public record TlsConfig(
     }
 
     /**
-     * Returns null if no port uses these settings. Stores that cannot be loaded do not prevent the start, as in ZooKeeper: the port
-     * then refuses every TLS connection.
+     * Reads the TLS settings under the prefix. Returns null if no port uses them. Key stores and trust stores that cannot be loaded do not
+     * prevent the start, as in ZooKeeper: the port then refuses every TLS connection.
      *
      * @param requiredBy the setting that requires TLS; null for none
      * @param allowedBy the setting that accepts TLS as well as plaintext; null for none
@@ -155,12 +154,13 @@ public record TlsConfig(
         }
     }
 
-    /** Returns null if the key has no safe substitute. */
+    /** Returns the value to use instead of an invalid value, or null if the key has no safe substitute. */
     private static String substitute(String name, String invalid) {
         return switch (name) {
             case "clientAuth" -> "need";
             case "allowReverseDnsLookup" -> "false";
-            // ZooKeeper reads every other value as false. Paddock does so only where the operator clearly meant it.
+            // ZooKeeper treats an invalid value as false. Paddock disables the check only if the value clearly means
+            // false, such as "no" or "off".
             case "hostnameVerification", "clientHostnameVerification", "crl", "ocsp" ->
                 String.valueOf(!MEANS_FALSE.matcher(invalid.strip()).matches());
             default -> null;

@@ -32,18 +32,18 @@ public enum Tunable {
 
     private final String attribute;
     private final Kind kind;
-    private final int least;
+    private final int minimum;
 
-    Tunable(String attribute, int least) {
+    Tunable(String attribute, int minimum) {
         this.attribute = attribute;
         this.kind = Kind.WHOLE_NUMBER;
-        this.least = least;
+        this.minimum = minimum;
     }
 
     Tunable(String attribute, Kind kind) {
         this.attribute = attribute;
         this.kind = kind;
-        this.least = 0;
+        this.minimum = 0;
     }
 
     public String attribute() {
@@ -56,7 +56,7 @@ public enum Tunable {
 
     boolean takes(Object value) {
         return switch (kind) {
-            case WHOLE_NUMBER -> value instanceof Integer number && number >= least;
+            case WHOLE_NUMBER -> value instanceof Integer number && number >= minimum;
             case SHARE -> value instanceof Double share && share >= 0 && share <= 1;
             case FLAG -> value instanceof Boolean;
         };
@@ -64,7 +64,7 @@ public enum Tunable {
 
     String expected() {
         return switch (kind) {
-            case WHOLE_NUMBER -> "an int, " + least + " or more";
+            case WHOLE_NUMBER -> "an int, " + minimum + " or more";
             case SHARE -> "a double from 0 to 1";
             case FLAG -> "a boolean";
         };

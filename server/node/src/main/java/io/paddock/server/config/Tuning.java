@@ -13,7 +13,7 @@ public final class Tuning {
     private final ServerConfig config;
     private final Map<Tunable, Object> changed = new EnumMap<>(Tunable.class);
 
-    /** Creates a tuning with the configured values. */
+    /** Creates an instance that has the configured values. */
     public Tuning(ServerConfig config) {
         this.config = config;
     }

@@ -25,13 +25,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The files in which a server stores membership changes (specification, quorum protocol 15.6). {@code zoo.cfg.dynamic.<version>} has
- * the current members, {@code zoo.cfg} names that file, and {@code zoo.cfg.dynamic.next} has the proposed members. Each file is
- * replaced atomically, and is on disk when a method returns.
+ * The files in which a server stores changes of the ensemble's membership (specification, quorum protocol 15.6).
+ * {@code zoo.cfg.dynamic.<version>} lists the current members, and {@code zoo.cfg} refers to that file. {@code zoo.cfg.dynamic.next} lists
+ * the proposed members. Each file is replaced atomically, and is on disk when a method returns.
  *
- * <p>If {@code zoo.cfg} is a {@link MountedFile}, anything else in its directory is lost with the container. The command-line tools
- * then put the other files into the data directory, as {@code mounted-zoo.cfg.*}. A server overwrites a mounted file only if it
- * already refers to a {@code mounted-} file. Otherwise other containers may be sharing it.
+ * <p>If {@code zoo.cfg} is mounted into a container as a single file (see {@link MountedFile}), all other files in its directory are lost
+ * with the container. The command-line tools then put the other files into the data directory, as {@code mounted-zoo.cfg.*}. A server
+ * overwrites a mounted {@code zoo.cfg} only if it already refers to a {@code mounted-} file. Otherwise other containers may be sharing that
+ * {@code zoo.cfg}.
  *
  * <p>Owned by the replica thread.
  */
@@ -56,7 +57,10 @@ public final class MemberFiles {
         this.sid = sid;
     }
 
-    /** Returns the path at which a command-line tool stores the configuration file's companion with this suffix. */
+    /**
+     * Returns the path at which a command-line tool stores a companion file. The name of a companion file is the name of the configuration
+     * file plus the suffix.
+     */
     public static Path companion(Path file, Path dataDir, String suffix) throws IOException {
         String name = file.getFileName() + suffix;
         return MountedFile.isMountPoint(file)
@@ -88,7 +92,7 @@ public final class MemberFiles {
     }
 
     /**
-     * Stores the active members, which the next start uses. Members without a version are written into {@code zoo.cfg} itself.
+     * Stores the active members, which the next start uses. A member list without a version is written into {@code zoo.cfg} itself.
      *
      * @param before the previously active members
      */
@@ -99,17 +103,17 @@ public final class MemberFiles {
             throw new IOException(file + " is mounted as a single file; mount its directory instead");
         }
         FileChanges changes = new FileChanges();
-        Set<String> kept = addChanges(changes, stem, members, before);
+        Set<String> remainingKeys = addChanges(changes, stem, members, before);
         changes.write();
-        keys = kept;
+        keys = remainingKeys;
     }
 
-    /** Adds the file changes that {@link #activate} would make to the changes of a command-line tool. */
+    /** Like {@link #activate}, but only adds the file changes to {@code changes}, so that a command-line tool can write them later. */
     public void plan(FileChanges changes, Path dataDir, Ensemble members, Ensemble before) throws IOException {
         addChanges(changes, companion(file, dataDir, ""), members, before);
     }
 
-    /** Returns the keys that remain in the configuration file. */
+    /** Adds the file changes for the new members. Returns the keys that remain in the configuration file. */
     private Set<String> addChanges(FileChanges changes, Path stem, Ensemble members, Ensemble before)
             throws IOException {
         Path dynamic = stem.resolveSibling(stem.getFileName() + ".dynamic." + Long.toHexString(members.version()));
@@ -124,27 +128,28 @@ public final class MemberFiles {
         // The new line may name a host that this server cannot bind, such as a service address.
         boolean losesWildcard = former != null && former.hasWildcard() && self != null && !self.hasWildcard();
         String listenOnAll = Keys.QUORUM_LISTEN_ON_ALL.name();
-        // After a recovery, the default of standaloneEnabled would make the next start ignore the list.
+        // A disaster recovery can leave a single voter. With the default of standaloneEnabled, the next start would
+        // then ignore the member list and run standalone.
         boolean hasOneVoter = self != null && members.voters().size() == 1;
         String standalone = Keys.STANDALONE_ENABLED.name();
-        Set<String> kept = new HashSet<>();
+        Set<String> remainingKeys = new HashSet<>();
         String rest = PropertyLines.without(text, key -> {
             boolean replaced = isReplaced(key, self)
                     || (losesWildcard && key.equals(listenOnAll))
                     || (hasOneVoter && key.equals(standalone));
             if (!replaced) {
-                kept.add(key);
+                remainingKeys.add(key);
             }
             return replaced;
         });
         String path = TextFile.propertyValue(dynamic.toString());
         String all = rest + (rest.isEmpty() || rest.endsWith("\n") ? "" : "\n")
-                + (self == null ? clientPortLines(former, kept) : "")
+                + (self == null ? clientPortLines(former, remainingKeys) : "")
                 + (losesWildcard ? listenOnAll + "=true\n" : "")
                 + (hasOneVoter ? standalone + "=false\n" : "")
                 + (members.version() == 0 ? members(members) : Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path) + "\n";
         changes.put(file, TextFile.forProperties(all).getBytes(StandardCharsets.ISO_8859_1));
-        return kept;
+        return remainingKeys;
     }
 
     /**
@@ -164,21 +169,21 @@ public final class MemberFiles {
      * Returns the client port keys for a server that was removed from the ensemble, and so has no {@code server.N} line with its
      * client addresses.
      */
-    private static String clientPortLines(Peer former, Set<String> kept) {
+    private static String clientPortLines(Peer former, Set<String> remainingKeys) {
         if (former == null) {
             return "";
         }
-        return clientPortLines(former.client(), Keys.CLIENT_PORT, Keys.CLIENT_PORT_ADDRESS, kept)
+        return clientPortLines(former.client(), Keys.CLIENT_PORT, Keys.CLIENT_PORT_ADDRESS, remainingKeys)
                 + clientPortLines(
-                        former.secureClient(), Keys.SECURE_CLIENT_PORT, Keys.SECURE_CLIENT_PORT_ADDRESS, kept);
+                        former.secureClient(), Keys.SECURE_CLIENT_PORT, Keys.SECURE_CLIENT_PORT_ADDRESS, remainingKeys);
     }
 
-    private static String clientPortLines(Peer.ClientAddress at, Key port, Key address, Set<String> kept) {
+    private static String clientPortLines(Peer.ClientAddress at, Key port, Key address, Set<String> remainingKeys) {
         if (at == null) {
             return "";
         }
-        boolean omitAddress = at.host().equals(ALL_INTERFACES) || kept.contains(address.name());
-        return (kept.contains(port.name()) ? "" : port.name() + "=" + at.port() + "\n")
+        boolean omitAddress = at.host().equals(ALL_INTERFACES) || remainingKeys.contains(address.name());
+        return (remainingKeys.contains(port.name()) ? "" : port.name() + "=" + at.port() + "\n")
                 + (omitAddress ? "" : address.name() + "=" + at.host() + "\n");
     }
 

@@ -9,11 +9,11 @@ import java.util.List;
 /** A {@code server.N} line of a configuration file, and the server that it describes. */
 public record MemberLine(Setting at, Peer peer) {
 
-    /** Spells out IPv6 addresses as ZooKeeper does, so that all servers compare the same text. */
+    /** Creates a line with IPv6 addresses expanded to their full form, as in ZooKeeper, so that all servers compare the same text. */
     static MemberLine of(Setting at, Peer written) {
         List<Peer.Address> addresses = written.addresses().stream()
                 .map(address ->
-                        new Peer.Address(spelledOut(address.host()), address.quorumPort(), address.electionPort()))
+                        new Peer.Address(normalize(address.host()), address.quorumPort(), address.electionPort()))
                 .distinct()
                 .toList();
         return new MemberLine(
@@ -22,16 +22,16 @@ public record MemberLine(Setting at, Peer peer) {
                         written.sid(),
                         addresses,
                         written.voter(),
-                        spelledOut(written.client()),
-                        spelledOut(written.secureClient())));
+                        normalize(written.client()),
+                        normalize(written.secureClient())));
     }
 
-    private static Peer.ClientAddress spelledOut(Peer.ClientAddress client) {
-        return client == null ? null : new Peer.ClientAddress(spelledOut(client.host()), client.port());
+    private static Peer.ClientAddress normalize(Peer.ClientAddress client) {
+        return client == null ? null : new Peer.ClientAddress(normalize(client.host()), client.port());
     }
 
     @SuppressWarnings("AddressSelection") // Only an address literal has a colon, so nothing is looked up.
-    private static String spelledOut(String host) {
+    private static String normalize(String host) {
         if (host.isEmpty()) {
             return "localhost";
         }

@@ -3,9 +3,7 @@ package io.paddock.server.config.parse;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Redacts a configuration file for operators. It hides the values of secret keys, even in lines that are commented out.
- */
+/** Redacts a configuration file before it is shown to operators. Hides the values of secret keys, even in lines that are commented out. */
 public final class RedactedConfig {
 
     private static final String COMMENT_SIGNS = "(?m)^[ \t\f]*[#!][#! \t\f]*";

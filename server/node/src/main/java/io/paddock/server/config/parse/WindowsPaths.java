@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 
 /**
  * Decides what a path with single backslashes means on Windows. ZooKeeper treats them as escapes, so {@code C:\zk\data} becomes the
- * <i>mangled</i> path {@code C:zkdata}, which is relative to the working directory. Paddock uses the path as written, unless that
- * would abandon data.
+ * <i>mangled</i> path {@code C:zkdata}, which is relative to the working directory. Paddock uses the path as written, unless ZooKeeper has
+ * left data at the mangled path.
  *
- * @param otherStarts the other directories in which ZooKeeper may have been started
+ * @param otherWorkingDirectories the other directories in which ZooKeeper may have been started
  */
-record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
+record WindowsPaths(Path workingDirectory, List<String> otherWorkingDirectories) {
     private static final Pattern DATA_KEY = Pattern.compile("dataDir|dataLogDir");
     private static final Pattern PATH_KEY = Pattern.compile(DATA_KEY
             + "|dynamicConfigFile|oraclePath|accessPolicyFile|sessionSecretFile|.*Store\\.(location|passwordPath)");
@@ -31,7 +31,10 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
     /** After a drive letter, a backslash does not start an escape, unless the path also has doubled backslashes. */
     private static final Pattern DRIVE_AND_SINGLE_BACKSLASH = Pattern.compile("[A-Za-z]:\\\\(?![\\\\/]|.*\\\\\\\\)");
 
-    /** Creates an instance that searches the installation's directories, and the directories in which a command prompt opens. */
+    /**
+     * Creates an instance that searches for data in the installation's directories, and in the default directories of a Windows command
+     * prompt.
+     */
     static WindowsPaths forFile(String configFile) {
         List<String> starts = new ArrayList<>(List.of(System.getProperty("user.home")));
         starts.add(System.getenv("SystemRoot") + "/System32");
@@ -52,20 +55,21 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
     /**
      * Returns whether to use the path as written, and reports the decision.
      *
-     * @param mangled null if ZooKeeper cannot parse the entry
+     * @param mangled the path as ZooKeeper reads it; null if ZooKeeper cannot parse the entry
      */
     boolean useAsWritten(Setting written, String mangled, List<Problem> problems) {
         boolean isData = DATA_KEY.matcher(written.key()).matches();
-        Path meant = resolve("", written.value());
-        Path here = resolve("", mangled);
+        Path intended = resolve("", written.value());
+        Path mangledPath = resolve("", mangled);
         String expected = "/ or \\\\ in a path";
-        if (meant != null && here != null) {
-            Path other = isData ? findOtherData(mangled, meant) : null;
+        if (intended != null && mangledPath != null) {
+            Path other = isData ? findOtherData(mangled, intended) : null;
             boolean inUse = isData
-                    ? hasData(here) || (other == null && Files.exists(here.resolve("myid")))
-                    : Files.isRegularFile(here);
-            if (inUse && !hasData(meant) && !isSame(here, meant)) {
-                String text = "Using the existing " + here + ", as ZooKeeper does, which drops single backslashes";
+                    ? hasData(mangledPath) || (other == null && Files.exists(mangledPath.resolve("myid")))
+                    : Files.isRegularFile(mangledPath);
+            if (inUse && !hasData(intended) && !isSame(mangledPath, intended)) {
+                String text =
+                        "Using the existing " + mangledPath + ", as ZooKeeper does, which drops single backslashes";
                 problems.add(new Problem(Severity.WARN, written, text, expected));
                 return false;
             }
@@ -77,7 +81,7 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
             }
         }
         String text = "Using the path as written, but ZooKeeper drops single backslashes"
-                + (isData && here != null
+                + (isData && mangledPath != null
                         ? ". If ZooKeeper has run with this line, its data is in " + mangled
                                 + ", relative to the directory in which it was started"
                         : "");
@@ -85,12 +89,12 @@ record WindowsPaths(Path workingDirectory, List<String> otherStarts) {
         return true;
     }
 
-    private Path findOtherData(String mangled, Path meant) {
-        List<String> starts = new ArrayList<>(List.of("", meant.getRoot().toString()));
-        starts.addAll(otherStarts);
+    private Path findOtherData(String mangled, Path intended) {
+        List<String> starts = new ArrayList<>(List.of("", intended.getRoot().toString()));
+        starts.addAll(otherWorkingDirectories);
         return starts.stream()
                 .map(start -> resolve(start, mangled))
-                .filter(path -> path != null && hasData(path) && !isSame(path, meant))
+                .filter(path -> path != null && hasData(path) && !isSame(path, intended))
                 .findFirst()
                 .orElse(null);
     }

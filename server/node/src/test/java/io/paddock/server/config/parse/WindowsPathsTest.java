@@ -126,7 +126,7 @@ class WindowsPathsTest {
     }
 
     private PropertyLines reader(String text) {
-        List<String> starts = WindowsPaths.forFile("zookeeper/conf/zoo.cfg").otherStarts();
+        List<String> starts = WindowsPaths.forFile("zookeeper/conf/zoo.cfg").otherWorkingDirectories();
         return new PropertyLines(text, "zoo.cfg", problems, new WindowsPaths(folder, starts));
     }
 }
