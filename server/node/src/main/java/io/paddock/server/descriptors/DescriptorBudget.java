@@ -13,9 +13,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether the process can spare a file descriptor for an accepted connection. Thread-safe.
  *
- * <p>Connections are counted as they open and close. All other descriptors, including those of an application that embeds the server,
- * are measured. A measurement lists every open descriptor, so it is repeated only while connections arrive, and on another thread
- * unless a refusal depends on it.
+ * <p>Connections are counted as they open and close. The number of all other descriptors, including the descriptors of an application that
+ * embeds the server, is measured. A measurement is expensive, because it lists every open descriptor. So it is repeated only while
+ * connections arrive. It runs on a background thread, unless a connection is about to be refused.
  */
 public final class DescriptorBudget {
 
@@ -34,25 +34,25 @@ public final class DescriptorBudget {
     private static final long MEASURE_PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * The purpose of a connection, from lowest to highest priority. Each use leaves some descriptors for the higher priorities. The
-     * last leaves some for files and outgoing connections.
+     * The purpose of a connection, from lowest to highest priority. Connections for each purpose must leave some descriptors free for the
+     * higher priorities. Even the highest priority leaves some free for files and outgoing connections.
      */
     public enum Use {
         SESSION(RESERVE_MAX, "a client session"),
-        /** Until its first bytes arrive, a connection may be for a four-letter command. */
+        /** Until its first bytes arrive, a connection may be for a four-letter command, so it has a higher priority than a session. */
         CLIENT_PORT(84, "a connection to the client port"),
         ADMIN_SERVER(72, "a connection to the AdminServer"),
         /** A health probe must still be accepted while this port, the election port and the quorum port hold idle connections. */
         METRICS_PORT(40, "a connection to the metrics port"),
         PEER_PORT(32, "a connection to the election or quorum port");
 
-        /** The descriptors that must stay free, if the reserve has its full size. */
-        private final int leaves;
+        /** The number of descriptors that such a connection must leave free. It is scaled down if the process has a very low limit. */
+        private final int reserved;
 
         private final String description;
 
-        Use(int leaves, String description) {
-            this.leaves = leaves;
+        Use(int reserved, String description) {
+            this.reserved = reserved;
             this.description = description;
         }
     }
@@ -93,7 +93,7 @@ public final class DescriptorBudget {
         connections.decrementAndGet();
     }
 
-    /** Returns true if fewer descriptors are free than this use must leave. */
+    /** Returns true if fewer descriptors are free than a connection for this purpose must leave free. */
     public boolean isExceeded(Use use) {
         if (room(use) >= 0) {
             return false;
@@ -121,11 +121,14 @@ public final class DescriptorBudget {
                 nanoTime.getAsLong());
     }
 
-    /** Returns how many more connections fit. Under a tiny limit, the reserve shrinks to a third of the available descriptors. */
+    /**
+     * Returns how many more connections for this purpose fit. If the process has a very low limit, the reserve of free descriptors shrinks
+     * to a third of the available descriptors.
+     */
     long room(Use use) {
         long available = measurement().available;
         long reserve = Math.min(RESERVE_MAX, available / 3);
-        return available - reserve * use.leaves / RESERVE_MAX - connections.get();
+        return available - reserve * use.reserved / RESERVE_MAX - connections.get();
     }
 
     private Measurement measurement() {

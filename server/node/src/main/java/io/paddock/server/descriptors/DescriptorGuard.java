@@ -7,9 +7,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.paddock.server.descriptors.DescriptorBudget.Use;
 
 /**
- * The handler of a listening socket that closes the connections for which the process has no descriptor to spare. It closes them on
- * the accepting thread. Otherwise, in a burst, the connections that are queued for another event loop would use up the reserve.
- * Immutable.
+ * The handler of a listening socket that closes a new connection if the process cannot spare a file descriptor for it (see
+ * {@link DescriptorBudget}). It closes the connection on the accepting thread. Otherwise, in a burst, the connections that are queued for
+ * another event loop would use up the last descriptors. Immutable.
  */
 @Sharable
 public final class DescriptorGuard extends ChannelInboundHandlerAdapter {
@@ -35,7 +35,7 @@ public final class DescriptorGuard extends ChannelInboundHandlerAdapter {
             var unused = accepted.closeFuture().addListener(closed -> budget.release());
             context.fireChannelRead(accepted);
         } else {
-            accepted.unsafe().closeForcibly(); // It has no event loop yet, which close() needs.
+            accepted.unsafe().closeForcibly(); // close() needs an event loop, which is not assigned yet.
             budget.warnOfRefusal(use);
             onRefused.run();
         }

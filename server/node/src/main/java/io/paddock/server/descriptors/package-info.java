@@ -1,8 +1,9 @@
 /**
  * Keeps accepted connections from using the file descriptors that the server needs for its files and for the other servers.
  *
- * <p>{@link DescriptorBudget} counts the connections of the whole process. Every listening socket has a {@link DescriptorGuard}, which closes a
- * connection that does not fit before it accepts the next. {@link BoundedNioServerChannel} limits what Java's NIO accepts before the guard sees it.
+ * <p>{@link DescriptorBudget} counts the connections of the whole process. Every listening socket has a {@link DescriptorGuard}, which
+ * closes a connection that exceeds the budget before the next connection is accepted. {@link BoundedNioServerChannel} limits how many
+ * connections the NIO transport accepts before the guard sees them.
  *
  * <p><b>Owner:</b> any thread may use the budget; the rest belongs to the event loop of its socket. <b>Uses:</b> {@code metrics}, Netty.
  */
