@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>It logs through slf4j, below {@code io.paddock.server}. Thread-safe.
+ * <p>It logs through slf4j, to loggers under {@code io.paddock.server}. Thread-safe.
  */
 public final class EmbeddedServer implements AutoCloseable {
 
@@ -69,7 +69,7 @@ public final class EmbeddedServer implements AutoCloseable {
         return start(configuration, onFailure, Machine.real());
     }
 
-    /** Starts a server with a test's disk, clock and network. This method is not public API. */
+    /** Starts a server with a disk, a clock and a network that a test supplies. This method is not public API. */
     public static EmbeddedServer start(Configuration configuration, FatalHandler onFailure, Machine machine)
             throws IOException {
         try {
@@ -215,7 +215,7 @@ public final class EmbeddedServer implements AutoCloseable {
             return;
         }
         closed = true;
-        boolean interrupted = Thread.interrupted(); // Clear the flag, because the stop must be awaited.
+        boolean interrupted = Thread.interrupted(); // Clear the flag, so that this thread can wait for the stop.
         try {
             action.run();
         } catch (InterruptedException e) {

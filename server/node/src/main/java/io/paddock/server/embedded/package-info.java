@@ -3,9 +3,9 @@
  * file, from single values, or from both. It never exits the process and keeps no static state, so one JVM can run
  * several servers.
  *
- * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases. All other
- * packages of the server are internal, except for {@link io.paddock.server.auth.provider} and the type
- * {@link io.paddock.server.runtime.FatalHandler}. A member whose signature names an internal type is internal.
+ * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases. All other packages of the server are
+ * internal, except for {@link io.paddock.server.auth.provider} and the type {@link io.paddock.server.runtime.FatalHandler}. A method whose
+ * signature names an internal type is internal.
  *
  * <p><b>Uses:</b> {@code config}, {@code runtime}. No other package depends on it.
  */
