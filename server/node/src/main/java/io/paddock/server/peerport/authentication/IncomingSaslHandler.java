@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates an accepted connection before the protocol's handler sees it. A connection passes if it authenticates,
- * or if SASL is optional and the connection does not begin with SASL. This handler then removes itself and fires
- * {@link #PASSED} (quorum protocol, section 4.8).
+ * Authenticates a connection from another server before the protocol's handler sees it. A connection passes if it authenticates, or if SASL
+ * is optional and the connection does not begin with SASL. This handler then removes itself and fires {@link #PASSED} (quorum protocol,
+ * section 4.8).
  *
- * <p>Owned by the event loop. {@code Strangers} enforces the timeout.
+ * <p>Owned by the event loop. {@code Strangers} closes connections that take too long to authenticate.
  */
 public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
 
@@ -36,14 +36,14 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
      * A peer that uses SASL sends its first packet immediately. On the election port, a peer without SASL may send nothing until it
      * has received a message. If SASL is optional, such a peer passes after this time.
      */
-    private static final int SILENT_MS_MAX = 500;
+    private static final int FIRST_PACKET_MS_MAX = 500;
 
     private static final int STEPS_MAX = 6;
 
     private final PeerSaslService sasl;
     private final SaslStepRunner stepRunner;
     private final RejectedConnectionLog rejections;
-    private final boolean mayBeSilent;
+    private final boolean peerMayWait;
     private final Collected collected = new Collected();
     private ChannelHandlerContext context;
     /** Null until the peer starts SASL. Used by one thread at a time. */
@@ -55,25 +55,25 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
     private boolean done;
     private boolean refused;
 
-    /** @param mayBeSilent true if the peer does not have to send first */
+    /** @param peerMayWait true if the protocol allows the peer to wait for a message before it sends anything */
     public IncomingSaslHandler(
-            PeerSaslService sasl, SaslStepRunner stepRunner, RejectedConnectionLog rejections, boolean mayBeSilent) {
+            PeerSaslService sasl, SaslStepRunner stepRunner, RejectedConnectionLog rejections, boolean peerMayWait) {
         this.sasl = sasl;
         this.stepRunner = stepRunner;
         this.rejections = rejections;
-        this.mayBeSilent = mayBeSilent;
+        this.peerMayWait = peerMayWait;
     }
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // The task cannot fail.
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        if (mayBeSilent && !sasl.insists()) {
-            ctx.executor().schedule(this::passSilent, SILENT_MS_MAX, TimeUnit.MILLISECONDS);
+        if (peerMayWait && !sasl.insists()) {
+            ctx.executor().schedule(this::passIfNothingSent, FIRST_PACKET_MS_MAX, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void passSilent() {
+    private void passIfNothingSent() {
         if (!usesSasl && !done && context.channel().isActive()) {
             pass();
         }
@@ -125,10 +125,10 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
                     return exchange.answer(token);
                 },
                 this::onStep,
-                why -> refuse("SASL authentication failed: " + why));
+                reason -> refuse("SASL authentication failed: " + reason));
     }
 
-    private void onStep(byte[] answer) {
+    private void onStep(byte[] response) {
         stepping = false;
         if (done) {
             return;
@@ -139,7 +139,7 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         Status status = complete ? Status.SUCCESS : Status.IN_PROGRESS;
-        send(status, answer);
+        send(status, response);
         context.channel().config().setAutoRead(true);
         if (complete) {
             LOG.debug("{} authenticated as {}", context.channel().remoteAddress(), SaslFailure.shown(exchange.id()));
@@ -147,7 +147,7 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // A failed write ends in channelInactive.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write leads to channelInactive.
     private void send(Status status, byte[] token) {
         context.writeAndFlush(new AuthPacket(status, token).toBytes());
     }
@@ -167,12 +167,12 @@ public final class IncomingSaslHandler extends ChannelInboundHandlerAdapter {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
-    private void refuse(String why) {
+    private void refuse(String reason) {
         if (!done) {
             done = true;
             refused = true;
             collected.release();
-            rejections.closing((InetSocketAddress) context.channel().remoteAddress(), why);
+            rejections.closing((InetSocketAddress) context.channel().remoteAddress(), reason);
             if (usesSasl) {
                 send(Status.ERROR, null);
             }

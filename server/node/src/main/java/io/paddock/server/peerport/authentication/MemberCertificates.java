@@ -16,14 +16,15 @@ import java.util.stream.Collectors;
 
 /**
  * Accepts a server only if its certificate is for a host in the member list. So a client cannot pose as a server, even if the same CA
- * signed its certificate (hazard H39). A host may be listed by name and certified by address, or the other way round. Thread-safe.
+ * signed its certificate (hazard H39). The member list may have a host's name while the certificate has its IP address, or the other way
+ * round. Thread-safe.
  */
 public final class MemberCertificates implements PeerCheck {
 
-    /** The hosts of the members, and the ids of the members whose address is a wildcard, which names no host. */
-    private record Listed(Set<String> hosts, Set<Long> unnamed) {}
+    /** The hosts of the members. {@code unnamed} has the ids of the members that have a wildcard address instead of a host. */
+    private record MemberHosts(Set<String> hosts, Set<Long> unnamed) {}
 
-    private volatile Listed listed;
+    private volatile MemberHosts memberHosts;
     private final boolean reverseNames;
 
     /** @param reverseNames also accept a certificate for the name that a reverse DNS lookup of a member's address returns */
@@ -34,7 +35,7 @@ public final class MemberCertificates implements PeerCheck {
 
     /** Updates the member list. Certificates of both the current and the proposed members are accepted. */
     public void set(Ensemble current, Ensemble proposed) {
-        Listed next = new Listed(new LinkedHashSet<>(), new TreeSet<>());
+        MemberHosts next = new MemberHosts(new LinkedHashSet<>(), new TreeSet<>());
         for (Ensemble ensemble : List.of(current, proposed)) {
             for (Peer peer : ensemble.peers()) {
                 for (Peer.Address at : peer.addresses()) {
@@ -46,13 +47,13 @@ public final class MemberCertificates implements PeerCheck {
                 }
             }
         }
-        listed = next;
+        memberHosts = next;
     }
 
     @Override
     public void check(X509Certificate certificate, String host) throws CertificateException {
         CertificateNames names = CertificateNames.of(certificate);
-        Listed now = listed;
+        MemberHosts now = memberHosts;
         if (now.hosts().stream().noneMatch(names::include)
                 && now.hosts().stream().noneMatch(member -> isFor(names, member))) {
             throw new CertificateException("it is for " + names + ", and the member list has "

@@ -26,7 +26,10 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
     /** Null until the first step has created it. Used by one thread at a time. */
     private SaslInitiator exchange;
 
-    /** True while a step is in flight. TLS still delivers the records that it has already read, and they may belong to the next handler. */
+    /**
+     * True while a SASL step runs. Input is not parsed meanwhile: the TLS handler still delivers records that it has already read, and
+     * those bytes may be meant for the next handler.
+     */
     private boolean stepping;
 
     private boolean done;
@@ -64,7 +67,7 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
                 this::fail);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // A failed write ends in channelInactive.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write leads to channelInactive.
     private void send(byte[] token) {
         context.writeAndFlush(new AuthPacket(Status.IN_PROGRESS, token).toBytes());
     }
@@ -117,11 +120,11 @@ public final class OutgoingSaslHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void fail(String why) {
+    private void fail(String reason) {
         if (!done) {
             done = true;
             collected.release();
-            opened.failed(context.channel().remoteAddress() + ": SASL authentication failed: " + why);
+            opened.failed(context.channel().remoteAddress() + ": SASL authentication failed: " + reason);
         }
     }
 

@@ -12,7 +12,7 @@ import javax.security.sasl.SaslException;
  */
 public final class SaslStepRunner {
 
-    /** A step that may block, mainly on a KDC. */
+    /** A step that may block, mainly while it waits for a Kerberos KDC. */
     interface Step<T> {
         T take() throws SaslException;
     }
@@ -38,8 +38,8 @@ public final class SaslStepRunner {
                     T result = step.take();
                     sockets.execute(() -> onResult.accept(result));
                 } catch (SaslException | RuntimeException refused) {
-                    String why = SaslFailure.reason(refused);
-                    sockets.execute(() -> onFailure.accept(why));
+                    String reason = SaslFailure.reason(refused);
+                    sockets.execute(() -> onFailure.accept(reason));
                 }
             });
         } catch (RejectedExecutionException closed) {

@@ -1,12 +1,14 @@
 package io.paddock.server.peerport.election;
 
 /**
- * The backoff between two connect-back requests. Such a request, called a knock in the code, is a short connection that asks the peer
- * to connect to this server.
+ * The backoff between two connect-back requests on the election port. Of two servers, only the server with the higher id opens the
+ * connection that carries the votes. The other server sends a connect-back request (a "knock"): it opens a short connection, which asks the
+ * peer to connect to it.
  *
- * <p>A peer ignores a request while its own connection is new, but a proxy may take longer than that to forward a connection. Each
- * request would then replace the connection that an earlier request caused, before any vote arrives. So the delay doubles with each
- * connection that delivered nothing. It stays short while no connection arrives, for example while the peer cannot connect yet.
+ * <p>A peer ignores a request for a short time after it has opened its own connection. But a proxy may need longer than that to forward the
+ * connection. Each request would then make the peer replace its connection before any vote has arrived. So the delay doubles with each
+ * connection that delivered no message. The delay stays short while no connection arrives at all, for example while the peer cannot connect
+ * yet.
  *
  * <p>Owned by the event loop.
  */
@@ -21,17 +23,17 @@ final class ConnectBackDelay {
     private static final int DOUBLINGS_MAX = 3;
 
     /** True if the last connection attempt delivered a connect-back request, and no message has arrived since. */
-    private boolean knocked;
+    private boolean requestSent;
 
     private int doublings;
 
     /** Returns the delay, measured from the start of the last connection attempt. */
     int ms() {
-        return knocked ? KNOCK_MS << doublings : 0;
+        return requestSent ? KNOCK_MS << doublings : 0;
     }
 
     void onKnocked() {
-        knocked = true;
+        requestSent = true;
     }
 
     void onConnected() {
@@ -40,7 +42,7 @@ final class ConnectBackDelay {
 
     /** Called when a message from the peer has arrived, or when the peer is unreachable. */
     void reset() {
-        knocked = false;
+        requestSent = false;
         doublings = 0;
     }
 }

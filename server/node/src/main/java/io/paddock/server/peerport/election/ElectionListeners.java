@@ -22,9 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listening sockets of the election port. One bound socket is enough to take part in elections, because a server
- * has several addresses in order to survive the loss of a network. The other addresses are retried for as long as they
- * are configured.
+ * The listening sockets of the election port. One bound socket is enough to take part in elections, because a server has several addresses
+ * in order to survive the loss of a network. Binding the other addresses is retried for as long as they are configured.
  *
  * <p>Owned by the event loop, except for {@link #open} and the first {@link #want}.
  */
@@ -40,21 +39,23 @@ final class ElectionListeners {
 
     private final PeerPortOptions options;
     private final Sockets sockets;
-    private final Dialler dialler;
+    private final Dialler connector;
     private final Supplier<ServerBootstrap> acceptor;
 
     /** The bound sockets. An address change replaces the list itself, which cancels the retries for the old list. */
     private List<Channel> bound = new ArrayList<>();
 
-    /** The addresses to listen on. An {@link #open} for other addresses gives up. Written by the event loop, or before the start. */
+    /**
+     * The addresses to listen on. When they change, a running {@link #open} stops retrying. Written by the event loop, or before the start.
+     */
     private volatile List<Endpoint> wanted;
 
     private boolean closed;
 
-    ElectionListeners(PeerPortOptions options, Sockets sockets, Dialler dialler, Supplier<ServerBootstrap> acceptor) {
+    ElectionListeners(PeerPortOptions options, Sockets sockets, Dialler connector, Supplier<ServerBootstrap> acceptor) {
         this.options = options;
         this.sockets = sockets;
-        this.dialler = dialler;
+        this.connector = connector;
         this.acceptor = acceptor;
     }
 
@@ -71,11 +72,11 @@ final class ElectionListeners {
      */
     void open(List<Endpoint> own) throws IOException, InterruptedException {
         List<Endpoint> endpoints = options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
-        List<Channel> fresh = new ArrayList<>();
+        List<Channel> newSockets = new ArrayList<>();
         Map<Endpoint, IOException> missing = new LinkedHashMap<>();
         try {
             int failedBinds = 0;
-            for (int attempts = 0; own.equals(wanted) && !tryBind(endpoints, fresh, missing); attempts++) {
+            for (int attempts = 0; own.equals(wanted) && !tryBind(endpoints, newSockets, missing); attempts++) {
                 Endpoint unknown = unknownHost(missing);
                 if (unknown == null) {
                     giveUpOrWarn(missing.values().iterator().next(), failedBinds++);
@@ -89,39 +90,39 @@ final class ElectionListeners {
                 TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }
         } catch (InterruptedException e) {
-            closeAll(fresh);
+            closeAll(newSockets);
             throw e;
         }
         sockets.execute(() -> {
-            if (closed || fresh.isEmpty() || !own.equals(wanted)) {
-                closeAll(fresh);
+            if (closed || newSockets.isEmpty() || !own.equals(wanted)) {
+                closeAll(newSockets);
                 return;
             }
             closeAll(bound);
-            bound = fresh;
-            dialler.remember(own); // Remember them for the quorum port, which only a leader binds.
-            missing.forEach((endpoint, why) -> {
+            bound = newSockets;
+            connector.remember(own); // Caches the DNS results for binding the quorum port later.
+            missing.forEach((endpoint, cause) -> {
                 LOG.warn(
                         "Continuing without election address {}; retrying every second: {}",
                         endpoint,
-                        why.getMessage());
-                bindLater(endpoint, fresh);
+                        cause.getMessage());
+                bindLater(endpoint, newSockets);
             });
         });
     }
 
     /** Returns true if at least one endpoint was bound, or if there are no endpoints. */
-    private boolean tryBind(List<Endpoint> endpoints, List<Channel> fresh, Map<Endpoint, IOException> missing)
+    private boolean tryBind(List<Endpoint> endpoints, List<Channel> newSockets, Map<Endpoint, IOException> missing)
             throws InterruptedException {
         missing.clear();
         for (Endpoint endpoint : endpoints) {
             try {
-                fresh.add(bind(endpoint, addressOf(endpoint)));
+                newSockets.add(bind(endpoint, addressOf(endpoint)));
             } catch (IOException e) {
                 missing.put(endpoint, e);
             }
         }
-        return !fresh.isEmpty() || endpoints.isEmpty();
+        return !newSockets.isEmpty() || endpoints.isEmpty();
     }
 
     private InetSocketAddress addressOf(Endpoint endpoint) throws UnknownHostException {
@@ -156,36 +157,36 @@ final class ElectionListeners {
                                     address, binding.cause(), key, BindFailure.changeServerLine(options.sid())),
                     binding.cause());
         }
-        return announced(binding.channel());
+        return logOpened(binding.channel());
     }
 
-    private static Channel announced(Channel channel) {
+    private static Channel logOpened(Channel channel) {
         LOG.info("Election port {} is open", channel.localAddress());
         return channel;
     }
 
-    private void bindLater(Endpoint endpoint, List<Channel> generation) {
-        if (isWanted(generation)) {
+    private void bindLater(Endpoint endpoint, List<Channel> socketList) {
+        if (isWanted(socketList)) {
             var unused =
-                    sockets.loop().schedule(() -> bindAgain(endpoint, generation), RETRY_MS, TimeUnit.MILLISECONDS);
+                    sockets.loop().schedule(() -> bindAgain(endpoint, socketList), RETRY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void bindAgain(Endpoint endpoint, List<Channel> generation) {
-        dialler.bindAddress(
+    private void bindAgain(Endpoint endpoint, List<Channel> socketList) {
+        connector.bindAddress(
                 endpoint,
                 options.quorumListenOnAllIps(),
-                address -> bindAgain(endpoint, address, generation),
-                why -> bindLater(endpoint, generation));
+                address -> bindAgain(endpoint, address, socketList),
+                cause -> bindLater(endpoint, socketList));
     }
 
-    private void bindAgain(Endpoint endpoint, InetSocketAddress address, List<Channel> generation) {
-        if (!isWanted(generation)) {
+    private void bindAgain(Endpoint endpoint, InetSocketAddress address, List<Channel> socketList) {
+        if (!isWanted(socketList)) {
             return;
         }
-        Sockets.bind(acceptor.get(), address, cause -> bindLater(endpoint, generation), channel -> {
-            if (isWanted(generation)) {
-                bound.add(announced(channel));
+        Sockets.bind(acceptor.get(), address, cause -> bindLater(endpoint, socketList), channel -> {
+            if (isWanted(socketList)) {
+                bound.add(logOpened(channel));
             } else {
                 closeAll(List.of(channel));
             }
@@ -193,8 +194,8 @@ final class ElectionListeners {
     }
 
     @SuppressWarnings("ReferenceEquality") // Each address change creates a new list.
-    private boolean isWanted(List<Channel> generation) {
-        return !closed && bound == generation;
+    private boolean isWanted(List<Channel> socketList) {
+        return !closed && bound == socketList;
     }
 
     boolean isAt(InetAddress address) {

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Resolves the host names of the servers. Each request looks the name up again, on a helper thread because DNS can be
  * slow.
  *
- * <p>While DNS does not respond, a name keeps its last known addresses: the ensemble must survive a DNS outage, and DNS
- * may itself depend on the ensemble. If DNS reports a name as unknown, the lookup fails, because the old address may
- * now belong to a server of another ensemble. The exception is a server that is known to be still at that address.
+ * <p>While DNS does not respond, a name keeps its last known addresses: the ensemble must survive a DNS outage, and DNS may itself depend
+ * on the ensemble. If DNS reports a name as unknown, the lookup fails, because the old address may now belong to a server of another
+ * ensemble. As an exception, the old address is still used if the server is known to be at that address (see {@link #trust}).
  *
  * <p>Owned by the event loop.
  */
@@ -38,7 +38,7 @@ public final class MemberNames {
      * How long to wait for DNS before the last known addresses are used. A working lookup takes milliseconds, and a resolver retries
      * only after 5 s.
      */
-    static final long PATIENCE_MS = 1_000;
+    static final long DNS_TIMEOUT_MS = 1_000;
 
     /**
      * Bounds the cache, because an unknown peer can announce any name. The least recently used name is evicted; members' names are
@@ -47,7 +47,7 @@ public final class MemberNames {
     private static final int NAMES_MAX = 4_096;
 
     /** The C libraries' messages for EAI_AGAIN and EAI_SYSTEM. Java exposes only the message, not the error code. */
-    private static final List<String> NO_ANSWER = List.of("temporary failure", "try again", "system error");
+    private static final List<String> NO_RESPONSE_MESSAGES = List.of("temporary failure", "try again", "system error");
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberNames.class);
 
@@ -64,18 +64,18 @@ public final class MemberNames {
         private InetAddress[] former = {};
 
         /**
-         * True while a lookup runs. Only one runs per name: Java blocks further lookups until the first ends, so they would occupy all
+         * True while a lookup runs. Only one runs per name: Java blocks further lookups until the first finishes, so they would occupy all
          * helper threads.
          */
         private boolean lookupRunning;
 
-        private long lookUps;
+        private long lookupCount;
 
-        /** True if the running lookup has exceeded {@link #PATIENCE_MS}. */
+        /** True if the running lookup has exceeded {@link #DNS_TIMEOUT_MS}. */
         private boolean late;
 
         /** True if the last lookup with a known outcome got no response from DNS. */
-        private boolean unanswered;
+        private boolean noResponse;
 
         Name(String host) {
             this.host = host;
@@ -94,7 +94,7 @@ public final class MemberNames {
         this.resolver = resolver;
     }
 
-    /** Sets the check of whether a server whose name no longer resolves is still at a former address. */
+    /** Sets the predicate that tests whether a server is still at a former address. It is used when the server's name no longer resolves. */
     public void trust(BiPredicate<String, InetAddress> isThere) {
         isStillAt = isThere;
     }
@@ -122,11 +122,11 @@ public final class MemberNames {
     private void begin(Name name) {
         name.lookupRunning = true;
         name.late = false;
-        long lookUp = ++name.lookUps;
+        long lookUp = ++name.lookupCount;
         try {
             helpers.execute(() -> resolve(name));
             if (name.last != null) {
-                var unused = loop.schedule(() -> onLate(name, lookUp), PATIENCE_MS, TimeUnit.MILLISECONDS);
+                var unused = loop.schedule(() -> onLate(name, lookUp), DNS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException closed) {
             onLoop(() -> complete(name, null, "this server is shutting down"));
@@ -137,16 +137,16 @@ public final class MemberNames {
     private void resolve(Name name) {
         try {
             InetAddress[] addresses = resolver.lookUp(name.host);
-            onLoop(() -> onAnswer(name, addresses));
+            onLoop(() -> onResponse(name, addresses));
         } catch (UnknownHostException e) {
             onLoop(() -> onFailure(name, String.valueOf(e.getMessage())));
         }
     }
 
     private void onLate(Name name, long lookUp) {
-        if (name.lookupRunning && name.lookUps == lookUp) {
+        if (name.lookupRunning && name.lookupCount == lookUp) {
             name.late = true;
-            onUnanswered(name, "no answer within " + PATIENCE_MS + " ms");
+            onNoResponse(name, "no answer within " + DNS_TIMEOUT_MS + " ms");
         }
     }
 
@@ -157,11 +157,11 @@ public final class MemberNames {
         if (reason.isEmpty()) {
             // Java caches a failure for 1 s, and then reports only the name. The failed lookup may have come from other
             // code, so its cause is unknown.
-            complete(name, name.unanswered ? name.last : null, unknown(name));
-        } else if (NO_ANSWER.stream().anyMatch(reason::contains)) {
-            onUnanswered(name, message);
+            complete(name, name.noResponse ? name.last : null, unknown(name));
+        } else if (NO_RESPONSE_MESSAGES.stream().anyMatch(reason::contains)) {
+            onNoResponse(name, message);
         } else {
-            onAnswer(name, null);
+            onResponse(name, null);
         }
     }
 
@@ -169,21 +169,21 @@ public final class MemberNames {
         return "DNS lookup of " + name.host + " failed";
     }
 
-    private void onUnanswered(Name name, String why) {
-        if (!name.unanswered && name.last != null) {
+    private void onNoResponse(Name name, String reason) {
+        if (!name.noResponse && name.last != null) {
             LOG.warn(
                     "DNS lookup of {} failed ({}); using last known address {}",
                     name.host,
-                    why,
+                    reason,
                     name.last[0].getHostAddress());
         }
-        name.unanswered = true;
+        name.noResponse = true;
         complete(name, name.last, unknown(name));
     }
 
-    private void onAnswer(Name name, InetAddress[] addresses) {
+    private void onResponse(Name name, InetAddress[] addresses) {
         name.lookupRunning = false;
-        name.unanswered = false;
+        name.noResponse = false;
         name.last = addresses;
         name.former = addresses == null ? name.former : addresses;
         complete(name, name.last, unknown(name));

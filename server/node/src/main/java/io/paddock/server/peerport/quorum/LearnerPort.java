@@ -11,8 +11,8 @@ import java.util.function.Function;
  * authentication and encryption.
  *
  * @param name the capitalized name, for the log
- * @param where returns a server's addresses for this port
- * @param key returns the configuration key that sets this port for a server
+ * @param where maps a server to its addresses for this port
+ * @param key maps a server to the configuration key that sets this port
  */
 public record LearnerPort(String name, Function<Peer, List<Endpoint>> where, Function<Peer, String> key) {
 

@@ -3,12 +3,12 @@ package io.paddock.server.peerport.quorum;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
- * Tracks the long packets that one connection has queued. The longest packet does not count toward the connection's queue limit.
- * Otherwise one request could close the connection, and would do so again after each reconnect. Thread-safe.
+ * Tracks the long packets that one connection has queued. The longest packet does not count toward the connection's queue limit. Otherwise
+ * a single large request could exceed the limit and close the connection, again and again after each reconnect. Thread-safe.
  */
 final class LongPackets {
 
-    /** No packet is longer with the default {@code jute.maxbuffer}. */
+    /** A packet counts as long above this size. With the default {@code jute.maxbuffer}, no packet is long. */
     private static final int USUAL_BYTES_MAX = 2 << 20;
 
     private int count;

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The current and the proposed members, with their addresses. This server must be able to reach both. Accessed only by the thread that
- * drives the peer ports.
+ * The current members of the ensemble and the members that a reconfig has proposed, with their addresses. This server must be able to reach
+ * all of them. Accessed only by the thread that drives the peer ports.
  */
 public final class KnownMembers {
 
     private final long self;
     private TreeMap<Long, Peer> peers = new TreeMap<>();
-    /** This server's own addresses. It keeps listening on them even after it was removed from the ensemble. */
+    /** This server's own addresses. The server keeps listening on them even after it has been removed from the ensemble. */
     private Peer own;
 
     public KnownMembers(long self, Ensemble members) {
@@ -32,8 +32,8 @@ public final class KnownMembers {
     }
 
     /**
-     * Keeps the wildcard addresses that this server has bound. Such a socket also serves the host in the new line, and would prevent
-     * binding that host.
+     * Returns this server's new {@code server.N} line, but with the wildcard addresses that this server has already bound. A wildcard
+     * socket also accepts connections for the host in the new line, and binding that host would fail while the socket is open.
      */
     private Peer keepingWildcards(Peer line) {
         List<Peer.Address> addresses = line.addresses().stream()

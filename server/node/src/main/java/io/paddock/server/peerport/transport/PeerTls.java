@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 /**
  * The TLS setup of connections between servers (specification, quorum protocol 4.9).
  *
- * @param dials outgoing connections use TLS; incoming connections may use it in either case
- * @param plainToo this server also accepts plaintext connections
+ * @param dials true if outgoing connections use TLS; incoming connections may use TLS in either case
+ * @param plainToo true if this server also accepts plaintext connections
  */
 public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
 
@@ -28,7 +28,7 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
         channel.pipeline()
                 .addLast(
                         plainToo ? new TlsDetector(() -> tls.serverHandler(remote)) : tls.serverHandler(remote),
-                        new TlsGuard(PEER, why -> rejections.closing(remote, why)));
+                        new TlsGuard(PEER, reason -> rejections.closing(remote, reason)));
     }
 
     /** Starts TLS on an outgoing connection to this host. Calls {@code ready} or {@code failed} on the connection's event loop. */
@@ -39,7 +39,7 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
             return;
         }
         SslHandler handler = tls.clientHandler(host, port);
-        TlsGuard handshakeGuard = new TlsGuard(PEER, why -> {}); // The handshake future reports the failure.
+        TlsGuard handshakeGuard = new TlsGuard(PEER, reason -> {}); // The handshake future reports the failure.
         handler.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
                 channel.config().setAutoRead(false); // Reading resumes once the protocol's handlers are added.

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the connections that a port closes because of their input. Each remote address has its own {@link LogLimiter}, so that a
+ * Logs the connections that a port closes because they sent invalid input. Each remote address has its own {@link LogLimiter}, so that a
  * port scanner cannot hide a misconfigured server. Owned by the event loop.
  */
 public final class RejectedConnectionLog {
@@ -23,7 +23,7 @@ public final class RejectedConnectionLog {
     private final String port;
     private final LongSupplier nanoTime;
 
-    /** Oldest first. */
+    /** The limiter of each remote address, oldest first. */
     private final Map<InetAddress, LogLimiter> byAddress = new LinkedHashMap<>();
 
     /** @param port the port's name for the log */
@@ -36,11 +36,11 @@ public final class RejectedConnectionLog {
         this.nanoTime = nanoTime;
     }
 
-    public void closing(InetSocketAddress remote, String why) {
-        warn(remote, why, "Closing the connection of " + remote + " to the " + port + " port: " + why);
+    public void closing(InetSocketAddress remote, String reason) {
+        warn(remote, reason, "Closing the connection of " + remote + " to the " + port + " port: " + reason);
     }
 
-    /** Logs the line. The cause identifies repetitions, so it must not contain the remote port. */
+    /** Logs the line. Lines with the same cause count as repetitions, so the cause must not contain the remote port. */
     public void warn(InetSocketAddress remote, String cause, String line) {
         byAddress
                 .computeIfAbsent(remote.getAddress(), address -> new LogLimiter(10, SUFFIX, CAUSES_PER_ADDRESS_MAX))

@@ -80,7 +80,7 @@ class MemberNamesTest {
         askAndAnswer("1");
         ask();
         ask();
-        pass(MemberNames.PATIENCE_MS - 1);
+        pass(MemberNames.DNS_TIMEOUT_MS - 1);
         assertThat(told).hasSize(1);
         pass(1);
         assertThat(told).hasSize(3);
