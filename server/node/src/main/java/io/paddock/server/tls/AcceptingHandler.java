@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
 
 /**
- * The TLS handler of an incoming connection. Its handshake steps are scheduled by a {@link HandshakeQueue}.
+ * The TLS handler of an incoming connection. The expensive steps of its handshake (the engine's delegated tasks) run on separate threads,
+ * scheduled by a {@link HandshakeQueue}.
  *
  * <p>Owned by the event loop of its connection.
  */
@@ -25,7 +26,10 @@ public final class AcceptingHandler extends SslHandler {
 
     private static final long LOOP_WAIT_MS_MAX = 100;
 
-    /** Longer data stays in direct memory, which has its own budget. */
+    /**
+     * The largest amount of data that is copied into a heap array (see {@link #prefersArray}). Longer data stays in direct memory, which
+     * has its own budget.
+     */
     private static final int ARRAY_BYTES_MAX = 2048;
 
     /** Submits the steps of one handshake to the queue, one at a time. */
@@ -35,10 +39,10 @@ public final class AcceptingHandler extends SslHandler {
         private ChannelHandlerContext context;
 
         /**
-         * Null unless a step after the first is in flight. A peer that disconnects during the first step cannot have sent application
-         * data.
+         * Delays the end of input while a step is in flight; otherwise null. The first step needs no such delay, because the peer cannot
+         * have sent application data yet.
          */
-        private DelayedInputShutdown delayedEnd;
+        private DelayedInputShutdown delayedShutdown;
 
         private int count;
 
@@ -49,8 +53,8 @@ public final class AcceptingHandler extends SslHandler {
          * arrive before the previous one has returned.
          */
         private final AtomicInteger inFlight = new AtomicInteger();
-        /** When the last step ended. Written by the handshake thread. */
-        private volatile long endedNanos;
+        /** When the last step finished. Written by the handshake thread. */
+        private volatile long finishedNanos;
 
         Steps(HandshakeQueue queue, boolean paced) {
             this.queue = queue;
@@ -60,9 +64,9 @@ public final class AcceptingHandler extends SslHandler {
         @Override
         public void execute(Runnable step) {
             boolean hasBegun = last != null;
-            if (hasBegun && delayedEnd == null && !context.isRemoved()) {
-                delayedEnd = new DelayedInputShutdown();
-                context.pipeline().addBefore(context.name(), null, delayedEnd);
+            if (hasBegun && delayedShutdown == null && !context.isRemoved()) {
+                delayedShutdown = new DelayedInputShutdown();
+                context.pipeline().addBefore(context.name(), null, delayedShutdown);
             }
             int number = ++count;
             last = () -> runStep(step, number);
@@ -79,18 +83,18 @@ public final class AcceptingHandler extends SslHandler {
                 if (paced) { // An event loop polls its sockets before it runs scheduled tasks.
                     loop.schedule(() -> {}, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly(LOOP_WAIT_MS_MAX);
                 }
-            } catch (RejectedExecutionException ended) {
+            } catch (RejectedExecutionException stopped) {
                 // The port is closed, so the connection is gone.
             } finally {
-                endedNanos = System.nanoTime();
+                finishedNanos = System.nanoTime();
                 inFlight.decrementAndGet();
             }
         }
 
         private void onResumed(int number) {
-            if (number == count && delayedEnd != null) {
-                DelayedInputShutdown delayed = delayedEnd;
-                delayedEnd = null;
+            if (number == count && delayedShutdown != null) {
+                DelayedInputShutdown delayed = delayedShutdown;
+                delayedShutdown = null;
                 delayed.release();
             }
         }
@@ -103,8 +107,8 @@ public final class AcceptingHandler extends SslHandler {
     private final Steps steps;
 
     /**
-     * @param paced true if the engine does most of a step's work on the event loop, as the native engine does. The next step then
-     *     waits for that work, so that clients with a session are served between any two steps
+     * @param paced true if the engine does most of a step's work on the event loop, as the native engine does. The handshake thread then
+     *     waits for that work before it takes another step, so that the loop serves established connections between any two steps
      */
     AcceptingHandler(SSLEngine engine, HandshakeQueue queue, boolean paced) {
         this(engine, new Steps(queue, paced));
@@ -115,11 +119,11 @@ public final class AcceptingHandler extends SslHandler {
         this.steps = steps;
     }
 
-    /** Returns true if a handshake step is queued or running, or ended less than {@code answerMs} ago. */
-    public boolean isAwaited(long answerMs) {
+    /** Returns true if a handshake step is queued or running, or finished less than {@code responseMs} ago. */
+    public boolean isAwaited(long responseMs) {
         return steps.isInFlight()
                 || (steps.last != null
-                        && System.nanoTime() - steps.endedNanos < TimeUnit.MILLISECONDS.toNanos(answerMs));
+                        && System.nanoTime() - steps.finishedNanos < TimeUnit.MILLISECONDS.toNanos(responseMs));
     }
 
     /** Returns true if the engine processes this many bytes faster from an array than from direct memory, even with the extra copy. */

@@ -6,9 +6,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
 
 /**
- * Limits the input that reaches the TLS handler before its handshake is complete. That handler buffers all input while
- * a handshake step runs or is queued. Above the limit, this handler stops reading, so further data stays with the
- * sender.
+ * Limits the input that reaches the TLS handler before its handshake is complete. That handler buffers all input while a handshake step
+ * runs or is queued. Above the limit, this handler stops reading, so TCP backpressure stops the sender.
  *
  * <p>Owned by the event loop of its connection.
  */

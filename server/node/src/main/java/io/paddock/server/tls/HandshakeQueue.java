@@ -5,21 +5,21 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 
 /**
- * Schedules TLS handshake steps when more arrive than can run at once.
+ * Schedules the expensive steps of TLS handshakes on a thread pool, when more arrive than can run at once. A handshake may need several
+ * steps.
  *
- * <p>In arrival order, no handshake of a large burst would finish: each second step would wait behind all first steps
- * until its client timed out. So handshakes in progress go first. Among new handshakes, the queue alternates between
- * the oldest and the newest. No client starves, and when the oldest clients are about to time out, half of the work
- * still goes to clients that have time left.
+ * <p>If steps ran in arrival order, no handshake of a large burst would finish: each second step would wait behind all first steps until
+ * its client timed out. So handshakes in progress go first. Among new handshakes, the queue alternates between the oldest and the newest.
+ * No client starves, and when the oldest clients are about to time out, half of the work still goes to clients that have time left.
  *
  * <p>Thread-safe. It holds at most one step per connection.
  */
 final class HandshakeQueue {
 
     private final Executor threads;
-    private final Deque<Runnable> begun = new ArrayDeque<>();
-    private final Deque<Runnable> fresh = new ArrayDeque<>();
-    private boolean oldestsTurn;
+    private final Deque<Runnable> inProgress = new ArrayDeque<>();
+    private final Deque<Runnable> firstSteps = new ArrayDeque<>();
+    private boolean takeOldest;
     private int idleThreads;
 
     HandshakeQueue(Executor threads, int threadsMax) {
@@ -30,7 +30,7 @@ final class HandshakeQueue {
     /** Queues a handshake step. {@code hasBegun} is true if an earlier step of the same handshake has run. */
     void add(Runnable step, boolean hasBegun) {
         synchronized (this) {
-            (hasBegun ? begun : fresh).add(step);
+            (hasBegun ? inProgress : firstSteps).add(step);
             if (idleThreads == 0) {
                 return;
             }
@@ -41,8 +41,8 @@ final class HandshakeQueue {
 
     /** Removes the step of a closed connection. Does nothing if the step has already started. */
     synchronized void remove(Runnable step) {
-        if (!begun.remove(step)) {
-            fresh.remove(step);
+        if (!inProgress.remove(step)) {
+            firstSteps.remove(step);
         }
     }
 
@@ -59,13 +59,13 @@ final class HandshakeQueue {
 
     /** Returns the next step. If there is none, returns null and counts the calling thread as idle. */
     private synchronized Runnable next() {
-        if (!begun.isEmpty()) {
-            return begun.remove();
-        } else if (fresh.isEmpty()) {
+        if (!inProgress.isEmpty()) {
+            return inProgress.remove();
+        } else if (firstSteps.isEmpty()) {
             idleThreads++;
             return null;
         }
-        oldestsTurn = !oldestsTurn;
-        return oldestsTurn ? fresh.pollFirst() : fresh.pollLast();
+        takeOldest = !takeOldest;
+        return takeOldest ? firstSteps.pollFirst() : firstSteps.pollLast();
     }
 }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * The TLS context for one kind of connection, with the certificates that were last loaded successfully. Any thread may
  * use it. Only {@link Renewal} changes it.
  *
- * <p>If the stores cannot be loaded at the start, every TLS connection is refused until they can. It never falls back
- * to plaintext.
+ * <p>If the stores (the key store and the trust store) cannot be loaded at the start, every TLS connection is refused until they can be
+ * loaded. The server never falls back to plaintext.
  */
 public final class LiveTls {
 
@@ -42,8 +42,8 @@ public final class LiveTls {
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
     /**
-     * The handshake timeout, long enough for a large burst of connections. A peer that sends nothing at all is disconnected sooner, by
-     * its port.
+     * The handshake timeout, long enough for a large burst of connections. A peer that sends nothing at all is disconnected sooner, by the
+     * idle timeout of the port.
      */
     private static final long HANDSHAKE_MS_MAX = 30_000;
 
@@ -66,11 +66,11 @@ public final class LiveTls {
     /** Null until the stores have been loaded for the first time. Written by the thread of {@link Renewal}, read by any thread. */
     private volatile TlsContext context;
 
-    /** The reason why {@link #context} is null. Written by the same thread. */
+    /** The reason why {@link #context} is null. Written by the thread of {@link Renewal}. */
     private volatile String unusable;
 
     private final boolean wantsNative;
-    /** The native engines for {@link #context}, written by the same thread. Null while the JDK engine is in use. */
+    /** The native engines for {@link #context}, written by the thread of {@link Renewal}. Null while the JDK engine is in use. */
     private volatile NativeEngines nativeEngines;
 
     private List<FileState> loaded;
@@ -203,7 +203,8 @@ public final class LiveTls {
         SSLEngine engine = engines == null ? context.serverEngine(client) : engines.serverEngine(client);
         SslHandler handler = new AcceptingHandler(engine, queue, engines != null);
         if (settings.supplierClass() != null) {
-            // A supplied context cannot be replaced to limit resumption, so its sessions are never resumed.
+            // Paddock limits how long TLS sessions can be resumed by replacing the context. That is impossible with a
+            // context from a supplier class, so its sessions are never resumed.
             handler.handshakeFuture().addListener(done -> engine.getSession().invalidate());
         }
         return timed(handler);
@@ -248,7 +249,10 @@ public final class LiveTls {
         return Duration.between(Instant.now(), certificate.getNotAfter().toInstant());
     }
 
-    /** Loads changed files once they are unchanged between two calls. If they are unusable, the current context stays in use. */
+    /**
+     * Reloads the stores after a change. Waits until two calls in a row see the same file attributes. If the new files are unusable, the
+     * current context stays in use.
+     */
     void refresh() {
         List<FileState> now = FileState.of(settings.files());
         if (now.equals(loaded) || (settings.keyStore() == null && settings.supplierClass() == null)) {

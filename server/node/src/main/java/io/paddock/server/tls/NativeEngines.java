@@ -16,8 +16,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * Server-side TLS with BoringSSL, enabled by {@code ssl.sslProvider=OPENSSL}. Java still verifies the certificates, so the keys for
- * trust, host names and revocation keep their meaning. Thread-safe. The garbage collector frees the native memory after the last
+ * Server-side TLS with BoringSSL, enabled by {@code ssl.sslProvider=OPENSSL}. Java still verifies the certificates, so the settings for
+ * trusted CAs, host name checks and revocation still apply. Thread-safe. The garbage collector frees the native memory after the last
  * connection has closed.
  */
 public final class NativeEngines {
@@ -29,48 +29,49 @@ public final class NativeEngines {
     private static final List<String> SUITES_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-    private final TlsContext java;
+    private final TlsContext jdkContext;
 
-    /** The key and trust managers from which {@link #context} was built. Guarded by this, like the next field. */
+    /** The key and trust managers from which {@link #context} was built. This field and the next are guarded by {@code this}. */
     private TlsContext.Managers managers;
 
     private SslContext context;
 
-    private NativeEngines(TlsContext java) {
-        this.java = java;
+    private NativeEngines(TlsContext jdkContext) {
+        this.jdkContext = jdkContext;
     }
 
     /**
      * Returns native engines with the same settings as the JDK context. Throws if the library is missing or does not support the
      * settings; the message is a clause for a log line.
      */
-    public static NativeEngines like(TlsContext java) throws SSLException {
-        if (java.managers() == null) {
+    public static NativeEngines like(TlsContext jdkContext) throws SSLException {
+        if (jdkContext.managers() == null) {
             throw new SSLException("ssl.context.supplier.class supplies a JDK context");
         } else if (!OpenSsl.isAvailable()) {
             throw new SSLException(
                     "netty-tcnative-boringssl-static for this platform is not in lib, or cannot be loaded ("
                             + OpenSsl.unavailabilityCause().getMessage() + ")");
         }
-        for (X509Certificate own : java.ownCertificates()) {
+        for (X509Certificate own : jdkContext.ownCertificates()) {
             String kind = own.getPublicKey().getAlgorithm();
             if (!kind.equals("EC") && !kind.equals("RSA")) {
                 throw new SSLException(
                         "the key of this server is " + kind + ", and the native engine supports only EC and RSA");
             }
         }
-        NativeEngines engines = new NativeEngines(java);
+        NativeEngines engines = new NativeEngines(jdkContext);
         engines.current();
         return engines;
     }
 
     /**
-     * Replaces the native context whenever {@link TlsContext} replaces Java's. BoringSSL accepts its TLS 1.3 tickets for days, whatever
-     * the timeout. New ticket keys alone would not do: a connection that resumed before the change could still obtain a new ticket.
+     * Returns the native context, and replaces it whenever {@link TlsContext} has replaced the JDK context. That limits how long a TLS
+     * session can be resumed: BoringSSL accepts its TLS 1.3 tickets for days, regardless of the session timeout. Rotating only the ticket
+     * keys would not be enough, because a connection that resumed before the rotation could still obtain a new ticket.
      */
-    @SuppressWarnings("ReferenceEquality") // The instance identifies Java's context.
+    @SuppressWarnings("ReferenceEquality") // Each JDK context has its own instance.
     private synchronized SslContext current() throws SSLException {
-        TlsContext.Managers now = java.managers();
+        TlsContext.Managers now = jdkContext.managers();
         if (now != managers) {
             context = build(now);
             managers = now;
@@ -79,21 +80,22 @@ public final class NativeEngines {
     }
 
     private SslContext build(TlsContext.Managers from) throws SSLException {
-        List<String> suites = java.cipherSuites().stream()
+        List<String> suites = jdkContext.cipherSuites().stream()
                 .filter(suite -> !suite.endsWith("_SCSV") && OpenSsl.isCipherSuiteAvailable(suite))
                 .toList();
         return SslContextBuilder.forServer(new OpenSslCachingX509KeyManagerFactory(from.keys()))
                 .sslProvider(SslProvider.OPENSSL)
                 .trustManager(from.trust())
                 .clientAuth(
-                        switch (java.settings().clientCertificate()) {
+                        switch (jdkContext.settings().clientCertificate()) {
                             case NONE -> ClientAuth.NONE;
                             case WANT -> ClientAuth.OPTIONAL;
                             case NEED -> ClientAuth.REQUIRE;
                         })
-                .protocols(protocols(java.protocols(), suites))
+                .protocols(protocols(jdkContext.protocols(), suites))
                 .ciphers(suites)
-                .sessionTimeout(java.sslContext().getServerSessionContext().getSessionTimeout())
+                .sessionTimeout(
+                        jdkContext.sslContext().getServerSessionContext().getSessionTimeout())
                 .build();
     }
 

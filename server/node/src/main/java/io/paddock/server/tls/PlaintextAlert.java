@@ -7,7 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
  * Responds to plaintext on a TLS-only port with a TLS alert. A server without a quorum also closes connections, so without the alert a
- * client could not tell the two apart. The handlers after this one still refuse the connection.
+ * client could not distinguish a TLS-only port from a missing quorum. The handlers after this one still refuse the connection.
  *
  * <p>Owned by the event loop of its connection.
  */

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks every second for changed certificate files, and twice a day for certificates that expire soon. It polls with a
- * few file system calls, because change notifications do not work on every file system or through symbolic links.
+ * Checks every second for changed certificate files, and twice a day for certificates that expire soon. It polls the files' attributes,
+ * because change notifications do not work on every file system or through symbolic links.
  *
  * <p>Its thread, {@code paddock-tls-files}, is the only one that changes a {@link LiveTls}.
  */

@@ -7,8 +7,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.function.Supplier;
 
 /**
- * Accepts both TLS and plaintext on one port. The first byte decides: TLS begins with 22, and no four-letter command or
- * frame of a valid length does.
+ * Accepts both TLS and plaintext on one port. The first byte decides: a TLS handshake begins with the byte 22. Neither a four-letter
+ * command nor a frame with a valid length begins with that byte.
  *
  * <p>Owned by the event loop of its connection.
  */

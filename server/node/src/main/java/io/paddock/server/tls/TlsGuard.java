@@ -28,7 +28,8 @@ public final class TlsGuard extends ChannelInboundHandlerAdapter {
 
     /**
      * @param peer the term for the other side in messages, such as {@code client}
-     * @param onFailure called once with the reason for a TLS failure, as a clause; not called if the peer simply disconnected
+     * @param onFailure called once with the reason for a TLS failure, as a clause for a log message; not called if the peer simply
+     *     disconnected
      */
     public TlsGuard(String peer, Consumer<String> onFailure) {
         this.peer = peer;
