@@ -64,12 +64,15 @@ public final class Main {
     static final String USAGE = "Usage: QuorumPeerMain configfile | --embedded dataDir";
 
     /**
-     * The system property that names an existing file, into which a started server writes its client port. {@code zkServer.sh start}
-     * waits for that, so it does not depend on the logging configuration.
+     * The system property that names an existing file. After its start, the server writes its client port into that file.
+     * {@code zkServer.sh start} waits for the file's content, so the script does not depend on the logging configuration.
      */
     public static final String START_REPORT = "paddock.start.report";
 
-    /** Set by a script that has not read the configuration: the server then creates its data directories as the script would. */
+    /**
+     * The system property that makes the server create its data directories with restricted permissions. A start script sets it if the
+     * script has not read the configuration, and so could not create the directories itself.
+     */
     private static final String PRIVATE_DATA = "paddock.start.privateData";
 
     /** Null unless a script waits for the start. Used by the main thread. */
@@ -93,7 +96,10 @@ public final class Main {
         LOG.info("{}", Version.summary());
     }
 
-    /** Compares the name, because an operator may have replaced Logback with another library. */
+    /**
+     * Returns true if the logging library is Logback. Compares the class name, because Logback's classes are missing if an operator has
+     * replaced the library.
+     */
     private static boolean isLogback() {
         return LoggerFactory.getILoggerFactory().getClass().getName().equals("ch.qos.logback.classic.LoggerContext");
     }

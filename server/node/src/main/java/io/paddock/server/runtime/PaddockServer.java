@@ -84,8 +84,8 @@ public final class PaddockServer {
     }
 
     /**
-     * @param disk stores the logs and snapshots; unless {@link Disk#isPrivate} is true, the directories and their lock are on the real
-     *     file system
+     * @param disk stores the logs and snapshots; the data directories and their lock file are still created on the real file system, unless
+     *     {@link Disk#isPrivate} is true
      */
     public PaddockServer(ServerConfig config, FatalHandler onFatal, Disk disk) {
         this(config, onFatal, Machine.with(disk));
@@ -216,28 +216,28 @@ public final class PaddockServer {
                 maintenance.beforeStop();
             }
         } finally {
-            end();
+            shutDown();
         }
     }
 
     /** Stops the server without completing or responding to the requests in flight. Data that is already on disk is kept. */
     public void halt() throws InterruptedException {
         failed.set(true);
-        end();
+        shutDown();
     }
 
-    /** The health ports close last, so that probes see the server stop. */
-    private void end() throws InterruptedException {
+    /** Stops all components. The ports for health checks close last, so that probes can see that the server is stopping. */
+    private void shutDown() throws InterruptedException {
         health.onEnding();
         try {
-            endParts();
+            stopComponents();
         } finally {
             healthPorts.close();
         }
     }
 
     /** Stops the components that exist. After a failed start, some are null. */
-    private void endParts() throws InterruptedException {
+    private void stopComponents() throws InterruptedException {
         if (policy != null) {
             policy.close();
         }
@@ -252,13 +252,13 @@ public final class PaddockServer {
             monitoring.closePorts();
         }
         if (replicaThread != null) {
-            endReplica();
+            stopReplica();
         }
         if (runMode != null) {
             runMode.leave();
         }
         if (clients != null) {
-            clients.close(); // All committed writes have their responses; clients need not wait for the disk.
+            clients.close(); // Committed writes have been responded to, so do not wait for the disk.
         }
         if (runMode != null) {
             runMode.stop();
@@ -266,7 +266,7 @@ public final class PaddockServer {
             peerLoop.close();
         }
         if (journal != null) {
-            journal.stop(); // The database still holds the lock on the directory.
+            journal.stop(); // Must precede database.stop(), which unlocks the directory.
         }
         if (database != null) {
             database.stop();
@@ -282,7 +282,7 @@ public final class PaddockServer {
         }
     }
 
-    private void endReplica() throws InterruptedException {
+    private void stopReplica() throws InterruptedException {
         if (failed.get()) {
             replicaThread.abandon();
             return;
@@ -294,9 +294,9 @@ public final class PaddockServer {
     }
 
     private void abandon() {
-        boolean interrupted = Thread.interrupted(); // Clear the flag, because the stop must be awaited.
+        boolean interrupted = Thread.interrupted(); // Clear the flag, so that this thread can wait for the stop.
         try {
-            end();
+            shutDown();
         } catch (InterruptedException e) {
             interrupted = true;
         }

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * Parses a configuration from the command line, in the form of ZooKeeper's standalone server:
- * {@code port datadir [ticktime] [maxcnxns]} (operations, section 1.3). Unlike with a configuration file, the connections per address
- * are unlimited by default.
+ * Parses a configuration from the command line, in the form of ZooKeeper's standalone server: {@code port datadir [ticktime] [maxcnxns]}
+ * (operations, section 1.3). Unlike with a configuration file, the number of connections per address is unlimited by default.
  */
 final class StandaloneArguments {
 

@@ -11,7 +11,7 @@ import org.slf4j.ILoggerFactory;
  * Applies the settings in {@code logback.xml} for ZooKeeper's packages to the Paddock packages that do the same job: level, appenders
  * and additivity. A setting for a Paddock package, or for one of its parents, takes precedence.
  *
- * <p>Only the server process installs this. An application that embeds a server owns its logging.
+ * <p>Only the server process installs this. An application that embeds a server configures logging itself.
  */
 public final class ZooKeeperLoggers {
 
@@ -38,7 +38,7 @@ public final class ZooKeeperLoggers {
 
     private ZooKeeperLoggers() {}
 
-    /** Applies the aliases now and after each reload of the configuration. {@code loggers} must be Logback's. */
+    /** Applies the aliases now and after each reload of the configuration. {@code loggers} must be Logback's logger factory. */
     public static void install(ILoggerFactory loggers) {
         LoggerContext context = (LoggerContext) loggers;
         Reloads.applyAlways(context, () -> apply(context));

@@ -1,8 +1,9 @@
 /**
- * Assembles a server, gives it threads and a clock, and stops it. Decisions about data are in the core and in {@code storage}.
+ * Assembles a server, gives it threads and a clock, and stops it. The logic that handles the data is in the {@code core} and
+ * {@code storage} modules.
  *
- * <p>{@link PaddockServer} is a running server, {@link Main} the process around it, and {@link PurgeMain} the command that removes old
- * files.
+ * <p>{@link PaddockServer} is a running server, {@link Main} is the process that runs it, and {@link PurgeMain} is the command that removes
+ * old files.
  *
  * <p>The subpackages contain the components: {@code machine} (disk, time and network), {@code settings} (options for the core),
  * {@code threads} (the replica thread and the tree lock), {@code history} (the threads of the log and of snapshots), {@code clients}

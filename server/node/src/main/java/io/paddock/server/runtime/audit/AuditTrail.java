@@ -48,7 +48,7 @@ public final class AuditTrail {
             return;
         }
         if (request.type() == OpCode.MULTI) {
-            multi(request, outcome);
+            collectMulti(request, outcome);
         } else {
             collect(request, request.type(), request.body(), outcome);
         }
@@ -77,7 +77,7 @@ public final class AuditTrail {
     }
 
     /** A failed multi produces one event. A successful multi produces one event per operation. */
-    private void multi(WriteRequest request, Outcome outcome) {
+    private void collectMulti(WriteRequest request, Outcome outcome) {
         List<Outcome> parts = outcome.parts();
         boolean done = parts != null && parts.stream().allMatch(part -> part.err() == 0);
         if (!done || !(request.body() instanceof Multi multi)) {
@@ -91,7 +91,7 @@ public final class AuditTrail {
     }
 
     private void collect(WriteRequest request, OpCode operation, ClientRequest body, Outcome outcome) {
-        if (operation.auditName() == null || outcome.type() == OpCode.CHECK) { // Some of Keeper's writes can be no-ops.
+        if (operation.auditName() == null || outcome.type() == OpCode.CHECK) { // Some ClickHouse writes are no-ops.
             return;
         }
         boolean done = outcome.err() == 0;
@@ -132,18 +132,19 @@ public final class AuditTrail {
         for (Acl entry : acl) {
             AuthId id = entry.id();
             text.append(id.scheme()).append(':').append(redactedId(id)).append(':');
-            letter(text, entry, Acl.CREATE, 'c');
-            letter(text, entry, Acl.DELETE, 'd');
-            letter(text, entry, Acl.READ, 'r');
-            letter(text, entry, Acl.WRITE, 'w');
-            letter(text, entry, Acl.ADMIN, 'a');
+            appendPermission(text, entry, Acl.CREATE, 'c');
+            appendPermission(text, entry, Acl.DELETE, 'd');
+            appendPermission(text, entry, Acl.READ, 'r');
+            appendPermission(text, entry, Acl.WRITE, 'w');
+            appendPermission(text, entry, Acl.ADMIN, 'a');
         }
         return text.toString();
     }
 
     /**
-     * Returns the id without any secret. The server ignores the id of the scheme {@code auth}, but many users write
-     * {@code user:password} there. A rejected entry is logged too: it may have a bare password as its id, or a misspelt scheme.
+     * Returns the id without any secret. The server ignores the id of the scheme {@code auth}, but many users write {@code user:password}
+     * there. The ids of unknown schemes are hidden too, because rejected ACL entries are also logged. Such an entry may have a bare
+     * password as its id, or a misspelt scheme.
      */
     private String redactedId(AuthId id) {
         String scheme = String.valueOf(id.scheme());
@@ -159,7 +160,7 @@ public final class AuditTrail {
         return hasUser ? userName.apply(id).split(":", 2)[0] + ":x" : "x";
     }
 
-    private static void letter(StringBuilder text, Acl entry, int permission, char letter) {
+    private static void appendPermission(StringBuilder text, Acl entry, int permission, char letter) {
         if ((entry.perms() & permission) != 0) {
             text.append(letter);
         }

@@ -19,9 +19,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Passes the audit events of a step to Logback's appenders in a batch. Logged singly, each event would cost a stack walk to find its
- * caller and a system call, which is four times the cost of the audited write. The operator's levels, filters, patterns and files
- * still apply. All lines are written or queued when the call returns.
+ * Passes several audit events to Logback's appenders in one batch. If events were logged one by one, each would cost a system call, and a
+ * stack walk to find the caller. That is four times the cost of the audited write. The operator's levels, filters, patterns and files still
+ * apply. All lines are written or queued when the call returns.
  *
  * <p>Loaded only if Logback is the logging backend. Thread-safe.
  */
@@ -34,7 +34,7 @@ final class LogbackBatches {
     private final StackTraceElement[] caller;
 
     /** The logger and its ancestors. They can be cached, because Logback never discards a logger. */
-    private final List<Logger> lineage = new ArrayList<>();
+    private final List<Logger> loggerChain = new ArrayList<>();
 
     /** @param caller the source location that each line reports */
     LogbackBatches(org.slf4j.Logger logger, StackTraceElement caller) {
@@ -42,9 +42,9 @@ final class LogbackBatches {
         this.caller = new StackTraceElement[] {caller};
         String name = logger.getName();
         for (int end = name.length(); end > 0; end = name.lastIndexOf('.', end - 1)) {
-            lineage.add(this.logger.getLoggerContext().getLogger(name.substring(0, end)));
+            loggerChain.add(this.logger.getLoggerContext().getLogger(name.substring(0, end)));
         }
-        lineage.add(this.logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME));
+        loggerChain.add(this.logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME));
     }
 
     /** Returns true if this process's Logback has the methods that this class needs. An embedding application may use an old version. */
@@ -84,7 +84,7 @@ final class LogbackBatches {
     }
 
     private void append(List<ILoggingEvent> events) {
-        for (Logger next : lineage) {
+        for (Logger next : loggerChain) {
             for (Iterator<Appender<ILoggingEvent>> appenders = next.iteratorForAppenders(); appenders.hasNext(); ) {
                 append(events, appenders.next());
             }

@@ -86,8 +86,8 @@ final class ClientLimits {
     }
 
     /**
-     * The default limit depends on the heap that the tree leaves free. If the tree has no limit, that is unknown, so there is no
-     * default limit.
+     * Returns the supplier of the heap limit for connections and watches. The default limit is derived from the heap that the tree leaves
+     * free. If the tree size is unlimited, the free heap is unpredictable, so there is no default limit.
      */
     private LongSupplier clientStateLimit() {
         long configured = config.limits().clients().stateBytes();
@@ -135,7 +135,10 @@ final class ClientLimits {
         return tuning;
     }
 
-    /** Applies the tuning to the limits that the event loops share, and to shards that are created later. */
+    /**
+     * Applies settings that an operator has changed at runtime. They take effect in the limits that the event loops share, and in options
+     * that {@link #forTerm} supplies from now on.
+     */
     void use(Tuning next) {
         tuning = next;
         connectionThrottle.use(next.connectionThrottle());
@@ -153,8 +156,9 @@ final class ClientLimits {
     }
 
     /**
-     * Returns the supplier of the options for all shards of one term. These shards share the same pools. The options reflect the
-     * current {@link Tuning}.
+     * Returns the supplier of the shard options for one serving period, an uninterrupted time in which this server serves clients. Each
+     * event loop has one shard, which processes the requests of its connections. All shards of the period share the same pools. The options
+     * reflect the current {@link Tuning}.
      */
     Supplier<ShardOptions> forTerm(boolean readOnly) {
         int outstandingMax = config.limits().outstandingRequestsMax();
@@ -207,7 +211,7 @@ final class ClientLimits {
                 now.int32(Tunable.THROTTLED_AFTER));
     }
 
-    private int share(int ofServer) {
-        return Math.max(1, ofServer / memory.eventLoops());
+    private int share(int serverLimit) {
+        return Math.max(1, serverLimit / memory.eventLoops());
     }
 }

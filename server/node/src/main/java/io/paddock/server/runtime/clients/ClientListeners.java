@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listening sockets for clients, plaintext and TLS. They change together or not at all, because one may take over
- * the port number of the other. Connections outlive the socket that accepted them.
+ * The listening sockets for clients, plaintext and TLS. A reconfiguration changes both addresses or neither, because one socket may take
+ * over the port number of the other. Established connections stay open when their listening socket closes.
  *
- * <p>Synchronized, because start, stop and reconfigurations run on different threads. A change waits for the event
- * loops.
+ * <p>Synchronized, because start, stop and reconfigurations run on different threads. A change blocks until the event loops have bound or
+ * closed the sockets.
  */
 public final class ClientListeners {
 
@@ -39,7 +39,7 @@ public final class ClientListeners {
         private final ClientTls tls;
         /** The requested address; null if this listener should be closed. */
         private InetSocketAddress wanted;
-        /** Null while it is closed. Read by any thread. */
+        /** The bound address; null while this listener is closed. Read by any thread. */
         private volatile InetSocketAddress bound;
 
         Listener(String name, String key, ClientTls tls, InetSocketAddress wanted) {
@@ -51,11 +51,11 @@ public final class ClientListeners {
     }
 
     /** A change of a listener's address. A null address means that the listener is closed. */
-    private record Move(Listener listener, InetSocketAddress from, InetSocketAddress to) {}
+    private record AddressChange(Listener listener, InetSocketAddress from, InetSocketAddress to) {}
 
     private final Listener plain;
     private final Listener secure;
-    /** Null unless clients are accepted. */
+    /** Null before {@link #open} and after {@link #close}. */
     private ClientPort port;
 
     ClientListeners(ListenConfig config, ServerTls tls) {
@@ -94,9 +94,9 @@ public final class ClientListeners {
 
     /** Changes the addresses. Each function maps the currently requested address to the new one. Null means that the port is closed. */
     public synchronized void change(
-            UnaryOperator<InetSocketAddress> ofPlain, UnaryOperator<InetSocketAddress> ofSecure) {
-        InetSocketAddress nextPlain = ofPlain.apply(plain.wanted);
-        InetSocketAddress nextSecure = ofSecure.apply(secure.wanted);
+            UnaryOperator<InetSocketAddress> changePlain, UnaryOperator<InetSocketAddress> changeSecure) {
+        InetSocketAddress nextPlain = changePlain.apply(plain.wanted);
+        InetSocketAddress nextSecure = changeSecure.apply(secure.wanted);
         if (nextSecure != null && secure.tls == null) {
             LOG.error(
                     "Cannot open the secure client port {} of the new ensemble configuration: this server was started without a key store."
@@ -104,24 +104,24 @@ public final class ClientListeners {
                     nextSecure);
             return;
         }
-        List<Move> moves = new ArrayList<>(
-                List.of(new Move(secure, secure.bound, nextSecure), new Move(plain, plain.bound, nextPlain)));
+        List<AddressChange> moves = new ArrayList<>(List.of(
+                new AddressChange(secure, secure.bound, nextSecure), new AddressChange(plain, plain.bound, nextPlain)));
         moves.removeIf(move -> Objects.equals(move.to, move.listener.wanted));
         if (port == null || tryAll(moves)) {
             moves.forEach(move -> move.listener.wanted = move.to);
         }
     }
 
-    private boolean tryAll(List<Move> moves) {
-        List<Move> conflicting =
+    private boolean tryAll(List<AddressChange> moves) {
+        List<AddressChange> conflicting =
                 moves.stream().filter(move -> conflicts(move.from, moves)).toList();
         conflicting.forEach(move -> port.unbind(move.from));
-        List<Move> made = new ArrayList<>();
-        for (Move move : moves) {
+        List<AddressChange> completed = new ArrayList<>();
+        for (AddressChange move : moves) {
             try {
-                made.add(new Move(move.listener, move.from, bind(move.listener, move.to)));
+                completed.add(new AddressChange(move.listener, move.from, bind(move.listener, move.to)));
             } catch (IOException e) {
-                made.forEach(undone -> unbind(undone.to));
+                completed.forEach(undone -> unbind(undone.to));
                 conflicting.forEach(this::reopen);
                 LOG.error(
                         "Cannot bind the client port {} of the new ensemble configuration: {}. Clients still connect to {}",
@@ -132,8 +132,8 @@ public final class ClientListeners {
             }
         }
         moves.stream().filter(move -> !conflicting.contains(move)).forEach(move -> unbind(move.from));
-        made.forEach(move -> move.listener.bound = move.to);
-        for (Move move : moves) {
+        completed.forEach(move -> move.listener.bound = move.to);
+        for (AddressChange move : moves) {
             LOG.info(
                     "{} {} {}",
                     move.to == null ? "closing" : "binding to",
@@ -144,11 +144,11 @@ public final class ClientListeners {
     }
 
     /** Returns true if the old address must be unbound first, because a new address has the same port and may conflict with it. */
-    private static boolean conflicts(InetSocketAddress old, List<Move> moves) {
+    private static boolean conflicts(InetSocketAddress old, List<AddressChange> moves) {
         return old != null && moves.stream().anyMatch(move -> move.to != null && move.to.getPort() == old.getPort());
     }
 
-    private void reopen(Move move) {
+    private void reopen(AddressChange move) {
         try {
             bind(move.listener, move.from);
         } catch (IOException e) {

@@ -45,7 +45,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assembles the client port, and gives its event loops new shards for each period that {@link ServingPeriods} starts.
+ * Assembles the client port and its event loops. A serving period is an uninterrupted time in which this server serves clients (see
+ * {@link ServingPeriods}). At the start of each period, this class gives each event loop a new shard ({@link SessionShard}), which
+ * processes the requests of that loop's connections.
  *
  * <p>Call {@link #prepare} first. The thread that assembles the server opens and closes the port.
  */
@@ -117,15 +119,15 @@ public final class ClientService {
     }
 
     private void warnIfRequestsMayNotFit(MemoryBudget memory) {
-        int besideFullTree = memory.largestRequestBytes(memory.treeBytes());
-        if (options.frameBytesMax() > besideFullTree) {
+        int largestWithFullTree = memory.largestRequestBytes(memory.treeBytes());
+        if (options.frameBytesMax() > largestWithFullTree) {
             LOG.warn(
                     "jute.maxbuffer is {}, but this server can hold requests of at most {} bytes, and of {} bytes beside a"
                             + " full tree. Longer requests fail with MarshallingError. Raise the heap (ZK_SERVER_HEAP) and"
                             + " any limit on direct memory, or lower jute.maxbuffer.",
                     options.frameBytesMax(),
                     memory.largestRequestBytes(0),
-                    besideFullTree);
+                    largestWithFullTree);
         }
     }
 
@@ -257,12 +259,12 @@ public final class ClientService {
         return limits.clientMemory().usedBytes();
     }
 
-    /** Returns the current tuning. Any thread may call this. */
+    /** Returns the current values of the settings that an operator can change at runtime. Any thread may call this. */
     public Tuning tuning() {
         return limits.tuning();
     }
 
-    /** Applies the tuning to the current and all later serving periods. Only one thread at a time may call this. */
+    /** Applies the changed settings to the current and all later serving periods. Only one thread at a time may call this. */
     public void tune(Tuning next) {
         limits.use(next);
         port.tune(
@@ -275,10 +277,10 @@ public final class ClientService {
     public CompletableFuture<ActivityView> activity() {
         return port.ask(shard ->
                         ((LoopMeter) shard.services().meter()).activity().view(System.nanoTime()))
-                .thenApply(ClientService::joined);
+                .thenApply(ClientService::merge);
     }
 
-    private static ActivityView joined(List<ActivityView> loops) {
+    private static ActivityView merge(List<ActivityView> loops) {
         return new ActivityView(
                 loops.stream().flatMap(loop -> loop.samples().stream()).toList(),
                 loops.stream()
@@ -290,8 +292,8 @@ public final class ClientService {
     }
 
     /**
-     * A drained server closes each connection that requests a session. It still responds to four-letter commands. Any thread may call
-     * this.
+     * Returns the state that says whether an operator has drained this server. A drained server closes each connection that requests a
+     * session, but still responds to four-letter commands. Any thread may call this.
      */
     public DrainState drainState() {
         return limits.drainState();
@@ -300,7 +302,7 @@ public final class ClientService {
     /**
      * Closes this percentage of the connections, each at a moment when it has nothing in flight. Any thread may call this.
      *
-     * @param reason the key in the metric
+     * @param reason the label under which the metric counts the closed connections
      * @return the number of closed connections
      */
     public CompletableFuture<Integer> closeGradually(String reason, int percent, long windowMs) {
@@ -317,7 +319,7 @@ public final class ClientService {
         listeners.close();
     }
 
-    /** Admits the requests that the request throttle is delaying. */
+    /** Releases the requests that the request throttle is delaying. Called when the server stops. */
     public void drain() throws InterruptedException {
         if (port != null && tuning().int32(Tunable.THROTTLE_REQUESTS) > 0) {
             port.drain(config.limits().shutdownMsMax());

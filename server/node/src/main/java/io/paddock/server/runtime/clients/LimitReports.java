@@ -27,7 +27,7 @@ final class LimitReports implements LimitListener {
     private final LogLimiter unknownSecrets = new LogLimiter();
     private final LogLimiter longReplies = new LogLimiter();
     private final LogLimiter longData = new LogLimiter();
-    private final LogLimiter cutOff = new LogLimiter();
+    private final LogLimiter slowWatchers = new LogLimiter();
     private final LogLimiter watchRefusals = new LogLimiter();
     private final LogLimiter memoryRefusals = new LogLimiter();
     private final LogLimiter evictions = new LogLimiter();
@@ -80,7 +80,7 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void notKept(CloseReason reason, int connections) {
-        if (reason != CloseReason.SESSION_MOVED && connections > 0) { // A moved session is not a loss.
+        if (reason != CloseReason.SESSION_MOVED && connections > 0) { // A moved session is still connected elsewhere.
             counters.add(Metric.LEADER_CHANGE_CONNECTIONS_CLOSED, reason.name().toLowerCase(Locale.ROOT), connections);
         }
     }
@@ -233,7 +233,7 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void watchersCutOff(Collection<Connection> watchers) {
-        cutOff.warn(
+        slowWatchers.warn(
                 LOG,
                 "Watch events are produced faster than clients read them. Closed the " + watchers.size()
                         + " connections with the most events, including "

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the client activity of one event loop: the slow requests, and samples of the last minute weighted by requests, bytes and
- * time. A request costs a few additions, and memory is bounded regardless of the load. Owned by the loop.
+ * Records the client activity of one event loop for operators: the slow requests, and samples of the last minute's requests. There are
+ * three sets of samples, one for each {@link Measure}: request count, bytes and latency. Recording a request costs a few additions, and
+ * memory is bounded regardless of the load. Owned by the loop.
  */
 final class LoopActivity {
 
@@ -33,7 +34,10 @@ final class LoopActivity {
 
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** The capacity for one measure: one window at the normal rate, plus twice that for changes of the load. */
+    /**
+     * The maximum number of samples per measure. This is three times the number that one minute normally yields, to allow for changes of
+     * the load.
+     */
     private static final int SAMPLES_MAX = 3 * 60 * WeightedSampler.PER_SECOND;
 
     private static final int SLOW_MAX = 100;
@@ -81,15 +85,15 @@ final class LoopActivity {
         long byTime = time.pass(nanos);
         if ((byRequests | byBytes | byTime) != 0) {
             RequestSummary summary = summarize(request);
-            keep(Measure.REQUESTS, byRequests, summary, nowNanos);
-            keep(Measure.BYTES, byBytes, summary, nowNanos);
-            keep(Measure.TIME, byTime, summary, nowNanos);
+            addSample(Measure.REQUESTS, byRequests, summary, nowNanos);
+            addSample(Measure.BYTES, byBytes, summary, nowNanos);
+            addSample(Measure.TIME, byTime, summary, nowNanos);
             adapt(nowNanos);
         } else if (--requestsUntilAdapt <= 0) {
             adapt(nowNanos);
         }
         if (nanos >= slowNanos) {
-            keepSlow(request, allBytes, TimeUnit.NANOSECONDS.toMillis(nanos));
+            recordSlow(request, allBytes, TimeUnit.NANOSECONDS.toMillis(nanos));
         }
     }
 
@@ -100,13 +104,13 @@ final class LoopActivity {
         time.adapt(nowNanos);
     }
 
-    private void keep(Measure measure, long weight, RequestSummary summary, long nowNanos) {
+    private void addSample(Measure measure, long weight, RequestSummary summary, long nowNanos) {
         if (weight > 0) {
-            ArrayDeque<WeightedRequest> kept = samples.get(measure);
-            if (kept.size() == SAMPLES_MAX) {
-                kept.remove();
+            ArrayDeque<WeightedRequest> queue = samples.get(measure);
+            if (queue.size() == SAMPLES_MAX) {
+                queue.remove();
             }
-            kept.add(new WeightedRequest(weight, nowNanos, summary));
+            queue.add(new WeightedRequest(weight, nowNanos, summary));
         }
     }
 
@@ -119,7 +123,7 @@ final class LoopActivity {
                 ClientPort.remoteOf(request.connection()), request.connection().sessionId(), request.type(), path);
     }
 
-    private void keepSlow(Request request, int allBytes, long ms) {
+    private void recordSlow(Request request, int allBytes, long ms) {
         Slow entry = new Slow(summarize(request), allBytes, ms, System.currentTimeMillis());
         if (slow.size() == SLOW_MAX) {
             slow.remove();
@@ -132,12 +136,12 @@ final class LoopActivity {
     ActivityView view(long nowNanos) {
         List<Sample> recent = new ArrayList<>();
         for (Measure measure : Measure.values()) {
-            ArrayDeque<WeightedRequest> kept = samples.get(measure);
+            ArrayDeque<WeightedRequest> queue = samples.get(measure);
             long sinceNanos =
-                    kept.size() < SAMPLES_MAX ? startNanos : kept.element().atNanos();
+                    queue.size() < SAMPLES_MAX ? startNanos : queue.element().atNanos();
             long windowNanos = Math.min(WINDOW_NANOS, nowNanos - sinceNanos);
             double seconds = windowNanos / (double) TimeUnit.SECONDS.toNanos(1);
-            for (WeightedRequest sample : kept) {
+            for (WeightedRequest sample : queue) {
                 if (nowNanos - sample.atNanos() <= windowNanos) {
                     recent.add(new Sample(measure, sample.amount() / seconds, sample.summary()));
                 }

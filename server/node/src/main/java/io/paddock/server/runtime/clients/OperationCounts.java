@@ -5,7 +5,10 @@ import io.paddock.common.OpCode;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 
-/** Counts requests under the {@code op_count} names of ZooKeeper 3.10. An extension counts as the operation that it extends. */
+/**
+ * Counts requests under the {@code op_count} names of ZooKeeper 3.10. Protocol extensions of Paddock and ClickHouse Keeper count as the
+ * corresponding ZooKeeper operation.
+ */
 final class OperationCounts {
 
     private OperationCounts() {}

@@ -3,9 +3,9 @@ package io.paddock.server.runtime.clients;
 import java.util.SplittableRandom;
 
 /**
- * Samples a stream of amounts so that each unit has the same probability. A client that sends half of all bytes
- * therefore gets half of the weight in the samples by bytes. It takes about {@link #PER_SECOND} samples per second at
- * any load, and samples everything below that rate. Owned by one event loop.
+ * Samples a stream of amounts, such as request sizes in bytes, with a probability that is proportional to the amount. For example, a client
+ * that sends half of all bytes gets half of the total weight of the samples. Takes about {@link #PER_SECOND} samples per second at any
+ * load, and samples every amount if fewer arrive. Owned by one event loop.
  */
 final class WeightedSampler {
 

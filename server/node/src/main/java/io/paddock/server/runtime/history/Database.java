@@ -53,9 +53,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server's files, and the threads that write them. The thread that assembles the server calls {@link #load},
- * {@link #prepare}, {@link #start} and {@link #stop}, each once and in this order. It must call {@code stop} even if an
- * earlier call has failed.
+ * A server's snapshots and transaction logs (together, its history), and the threads that write them. The thread that assembles the server
+ * calls {@link #load}, {@link #prepare}, {@link #start} and {@link #stop}, each once and in this order. It must call {@code stop} even if
+ * an earlier call has failed.
  */
 public final class Database {
 
@@ -73,14 +73,14 @@ public final class Database {
     private final CatchUpLog catchUpLog;
 
     /** The lock that the log thread and the snapshot thread hold while they remove or replace history files. */
-    private final Object files = new Object();
+    private final Object fileLock = new Object();
 
     private final HistoryChanges changes = new HistoryChanges();
 
     private DirectoryLock lock;
     private DiskSpace space;
     private DiskWatcher watcher;
-    private HistoryKeeper keeper;
+    private HistoryKeeper historyKeeper;
     private StorageListener listener;
     private LogThread logThread;
     private SnapshotThread snapshotThread;
@@ -97,7 +97,8 @@ public final class Database {
         long initLimitMs = config.ensemble() == null
                 ? 0
                 : (long) config.sessions().tickMs() * config.ensemble().initLimit();
-        // A learner times out after initLimit, and then gets the same time again to reconnect.
+        // Retain the log files that a learner needs for twice the initLimit. The learner times out after initLimit, and
+        // then needs time to reconnect.
         this.catchUpLog = new CatchUpLog(
                 disk,
                 directories.logs(),
@@ -132,7 +133,7 @@ public final class Database {
         return recovered;
     }
 
-    /** Returns the folders that hold quarantined data. Call after {@link #load}. */
+    /** Returns the quarantine folders, into which the server has moved data that it could not use. Call after {@link #load}. */
     public List<String> quarantineFolders() throws IOException {
         return QuarantineFolders.list(disk, directories);
     }
@@ -161,12 +162,12 @@ public final class Database {
                 config.purge().retainSnapshots(),
                 replicaThread::capture,
                 metrics.newCounters(),
-                files,
+                fileLock,
                 changes);
         schedule = new SnapshotSchedule(scheduleOptions(), new Random(), snapshotThread::tryRequest);
         snapshotThread.reportTo(schedule::onFinished);
-        snapshotThread.captureForOperatorBy(replicaThread::captureIfShown);
-        snapshotThread.giveWayWhile(schedule::hasTime);
+        snapshotThread.setOperatorCapture(replicaThread::captureIfShown);
+        snapshotThread.throttleWhile(schedule::hasTime);
         schedule.onTreeSize(TreeSize.of(recovered.tree()).snapshotBytes());
         schedule.onRecovered(
                 recovered.statistics().replayed(),
@@ -178,11 +179,11 @@ public final class Database {
         neededFiles.whenLogDirectoryVanishes(this::saveTreeAndFail);
         snapshotThread.reportFilesTo(neededFiles);
         Counters counters = metrics.newCounters();
-        Runnable moved = config.ensemble() == null
+        Runnable onDiskProgress = config.ensemble() == null
                 ? () -> {}
                 : () -> replicaThread.post(
                         () -> replicaThread.replica().participation().onDiskMoved());
-        listener = new StorageListener(counters, lock, space, moved, neededFiles, index);
+        listener = new StorageListener(counters, lock, space, onDiskProgress, neededFiles, index);
         logThread = new LogThread(
                 openLog(recovered.lastZxid()),
                 schedule,
@@ -203,10 +204,13 @@ public final class Database {
                         changes,
                         counters),
                 effects -> new DiskPolicy(space, retain, config.sessions().tickMs(), schedule::isAgreed, effects));
-        keeper = config.ensemble() == null ? null : newKeeper();
+        historyKeeper = config.ensemble() == null ? null : newHistoryKeeper();
     }
 
-    /** Limits the size of log files only with the default autopurge. Otherwise the additional snapshots would only use more space. */
+    /**
+     * Returns the options of the snapshot schedule. They limit the size of log files only if autopurge runs with its default settings. The
+     * limit causes additional snapshots, which would otherwise only use more disk space.
+     */
     private SnapshotSchedule.Options scheduleOptions() {
         SnapshotSchedule.Options options = StorageSettings.schedule(config);
         return purges() && !config.purge().asked()
@@ -231,7 +235,7 @@ public final class Database {
         return space.budget();
     }
 
-    /** Creates the disk space accounting for data that arrives from a leader. Only one owner may use it. */
+    /** Creates the object that checks whether data from a leader fits on the disk. The caller must not share it. */
     public LearnerSpace newLearnerSpace() {
         return new LearnerSpace(space, watcher.policy(), watcher::post);
     }
@@ -241,11 +245,11 @@ public final class Database {
     }
 
     /**
-     * Returns the object that changes the files at a leader's request, or null on a standalone server. There is only one instance,
-     * because it tracks the quarantine.
+     * Returns the object that truncates or replaces the files at a leader's request, or null on a standalone server. There is only one
+     * instance, because it tracks which files are quarantined.
      */
     public HistoryKeeper keeper() {
-        return keeper;
+        return historyKeeper;
     }
 
     /** Any thread may call this. */
@@ -253,7 +257,7 @@ public final class Database {
         return catchUpLog;
     }
 
-    private HistoryKeeper newKeeper() {
+    private HistoryKeeper newHistoryKeeper() {
         HistoryKeeper.Options options = new HistoryKeeper.Options(
                 config.serverId(), !purges(), StorageSettings.snapshots(config), this::recoveryOptions);
         HistoryKeeper newKeeper = new HistoryKeeper(
@@ -262,7 +266,7 @@ public final class Database {
                 directories,
                 this::openLog,
                 logThread::runLater,
-                files,
+                fileLock,
                 space::releaseForSmallFiles);
         newKeeper.reportTo(neededFiles);
         newKeeper.useIndex(index);
@@ -291,8 +295,8 @@ public final class Database {
     }
 
     /** Reads a snapshot that an operator has supplied. Any thread may call this. */
-    public Tree read(Path given) throws IOException {
-        return SuppliedSnapshot.read(disk, given, recoveryOptions());
+    public Tree read(Path supplied) throws IOException {
+        return SuppliedSnapshot.read(disk, supplied, recoveryOptions());
     }
 
     /**
@@ -302,37 +306,40 @@ public final class Database {
      * @return the folder, once everything is durable; fails with an {@link IOException} if the next start would still load the
      *     previous tree
      */
-    public CompletableFuture<Path> replace(Tree former, Tree given) {
-        CompletableFuture<Path> kept = new CompletableFuture<>();
-        TreeCapture formerCapture = former.capture();
-        TreeCapture givenCapture = given.capture();
+    public CompletableFuture<Path> replace(Tree previous, Tree supplied) {
+        CompletableFuture<Path> savedFolder = new CompletableFuture<>();
+        TreeCapture previousCapture = previous.capture();
+        TreeCapture suppliedCapture = supplied.capture();
         logThread.runLater(log -> {
             log.close();
-            try (formerCapture;
-                    givenCapture) {
-                synchronized (files) {
-                    kept.complete(SuppliedSnapshot.replace(
+            try (previousCapture;
+                    suppliedCapture) {
+                synchronized (fileLock) {
+                    savedFolder.complete(SuppliedSnapshot.replace(
                             disk,
                             directories.snapshots(),
-                            formerCapture,
-                            givenCapture,
+                            previousCapture,
+                            suppliedCapture,
                             StorageSettings.snapshots(config)));
                 }
-            } catch (IOException unwritten) {
-                kept.completeExceptionally(unwritten);
-                return openLog(formerCapture.zxid());
+            } catch (IOException writeFailure) {
+                savedFolder.completeExceptionally(writeFailure);
+                return openLog(previousCapture.zxid());
             }
-            neededFiles.onReplaced(givenCapture.zxid());
+            neededFiles.onReplaced(suppliedCapture.zxid());
             schedule.onReplaced();
-            return openLog(givenCapture.zxid());
+            return openLog(suppliedCapture.zxid());
         });
-        return kept;
+        return savedFolder;
     }
 
-    /** Writes the tree that a restore replaces into a new folder, and returns the folder. Closes the capture. */
-    public Path keep(TreeCapture former) throws IOException {
-        try (former) {
-            return SuppliedSnapshot.keep(disk, directories.snapshots(), former, StorageSettings.snapshots(config));
+    /**
+     * Before a restore, saves the current tree in a new folder, and returns the folder. Closes the capture, which is the tree's
+     * copy-on-write image.
+     */
+    public Path keep(TreeCapture previous) throws IOException {
+        try (previous) {
+            return SuppliedSnapshot.keep(disk, directories.snapshots(), previous, StorageSettings.snapshots(config));
         }
     }
 
@@ -369,8 +376,8 @@ public final class Database {
     }
 
     /**
-     * Returns true if autopurge runs. By default it does not purge another server's data, because the operator may rely on that
-     * server's default of deleting nothing.
+     * Returns true if autopurge runs. Unless the operator has configured autopurge, it is off if the directory has files that another
+     * server wrote, such as ZooKeeper. ZooKeeper deletes nothing by default, and the operator may rely on that.
      */
     private boolean purges() {
         PurgeConfig purge = config.purge();
@@ -392,7 +399,7 @@ public final class Database {
         return schedule;
     }
 
-    /** Returns the result of the last check, without waiting for the disk. Any thread may call this. */
+    /** Returns the disk usage as last measured, without waiting for the disk. Any thread may call this. */
     public DiskUsage diskUsage() {
         return watcher.policy().usage();
     }
@@ -421,8 +428,8 @@ public final class Database {
     }
 
     /**
-     * If a needed file has vanished, waits for the snapshot that replaces it. Call before an orderly stop, while the server still serves: afterwards
-     * its tree may have uncommitted transactions.
+     * If a file that the next start needs has vanished, waits for the snapshot that makes the file unnecessary. Call before a graceful
+     * stop, while the server is still serving. Afterwards the tree may contain uncommitted transactions, so no snapshot can be taken.
      */
     public void awaitCompleteFiles(BooleanSupplier hasFailed) throws InterruptedException {
         if (!neededFiles.mayBeIncomplete()) {
@@ -449,7 +456,10 @@ public final class Database {
         }
     }
 
-    /** A snapshot that has already started can finish without a leader. */
+    /**
+     * Returns true if a needed file is missing, and a snapshot can still replace it. A snapshot that has already started can finish even
+     * without a leader.
+     */
     private boolean isReplacingFile() {
         return missingFile() != null && (schedule.canProgress() || snapshotThread.isBusy());
     }
@@ -462,8 +472,9 @@ public final class Database {
     }
 
     /**
-     * Blocks the log thread, so that it acknowledges nothing more, until a snapshot contains the acknowledged writes. The server must
-     * not continue in a new directory: such a directory is not locked, and may be on the mount point of a missing volume.
+     * Called when the log directory has vanished. Blocks the log thread, so that it acknowledges nothing more, until a snapshot contains
+     * the acknowledged writes. Then throws to stop the server. The server must not continue in a new directory: that directory would not be
+     * locked, and might be on the mount point of a missing volume.
      */
     private void saveTreeAndFail() {
         LOG.error(
@@ -490,8 +501,8 @@ public final class Database {
     }
 
     /**
-     * Recreates the directory only on a standalone server. An ensemble member that has lost its epoch files must not restart with
-     * data, because it has forgotten which epochs it accepted.
+     * Recreates the snapshot directory, but only on a standalone server. An ensemble member that has lost its epoch files must not restart
+     * with data, because it has forgotten which epochs it accepted.
      */
     private void recreateSnapshotDirectory() {
         Path directory = directories.snapshots();

@@ -21,7 +21,10 @@ import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Loads this server's data from disk at startup. {@code zkDoctor.sh} runs it on a disk that discards all changes. */
+/**
+ * Loads this server's data from disk at startup. {@code zkDoctor.sh} also runs this class as a dry run, on a {@link Disk} that discards all
+ * changes.
+ */
 public final class DatabaseLoader {
 
     private final ServerConfig config;
@@ -58,7 +61,7 @@ public final class DatabaseLoader {
         }
     }
 
-    /** Throws if the server must not start with this data. */
+    /** Recovers the state from disk. Throws if the server must not start with this data. */
     public RecoveredState recoverOrRefuse() {
         return recoverOrRefuse(disk);
     }
@@ -71,18 +74,18 @@ public final class DatabaseLoader {
         return recovered;
     }
 
-    /** Returns why the recovery quarantined files, or null if it did not. Call after the recovery. */
+    /** Returns why the recovery moved files into a quarantine folder, or null if it moved none. Call after the recovery. */
     public String quarantinedFor() {
         return quarantinedFor;
     }
 
     private RecoveredState recover(Disk source) {
         RecoveryOptions options = StorageSettings.recovery(config, new Random().nextLong());
-        boolean othersRestore = ensemble != null && ensemble.decidesWithout(config.serverId());
+        boolean othersHaveQuorum = ensemble != null && ensemble.decidesWithout(config.serverId());
         try {
             boolean votes = ensemble != null && ensemble.isVoter(config.serverId());
             MemberRecovery recovery = new MemberRecovery(
-                    source, directories.snapshots(), directories.logs(), options, othersRestore, votes);
+                    source, directories.snapshots(), directories.logs(), options, othersHaveQuorum, votes);
             RecoveredState recovered = recovery.run();
             quarantinedFor = recovery.quarantinedFor();
             int corrupt = recovery.foundCorruptData() ? 1 : 0;

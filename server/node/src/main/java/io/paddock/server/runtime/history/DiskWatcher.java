@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the {@link DiskPolicy} and {@link NeededFiles} on the log thread, and hands the policy's effects to other threads. Owned by
- * the log thread.
+ * Runs two checks on the log thread, between batches of writes: the {@link DiskPolicy}, which watches the free disk space, and
+ * {@link NeededFiles}, which detects deleted files. Passes the actions that the policy requests, such as a purge or a snapshot, to other
+ * threads. Owned by the log thread.
  */
 final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
@@ -56,8 +57,8 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     private final DiskPolicy policy;
 
     /**
-     * Separate from the log thread's mailbox, where events would wait behind the writes that are delayed while the policy pauses the
-     * log.
+     * The events for the policy. They do not use the log thread's mailbox, because the policy may pause the log while it waits for an
+     * event. In the mailbox, that event would be stuck behind the paused writes.
      */
     private final BlockingQueue<DiskEvent> events = new LinkedBlockingQueue<>();
 
@@ -74,8 +75,8 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     private TxnLog log;
 
     /**
-     * The last zxid of the log file that {@link #endLogFile} has closed, until that zxid is applied. Accessed only by the replica
-     * thread.
+     * The last zxid of the log file that {@link #endLogFile} has closed. The policy is notified when the tree has reached this zxid.
+     * {@code Long.MAX_VALUE} if no zxid is awaited. Accessed only by the replica thread.
      */
     private long awaitedZxid = Long.MAX_VALUE;
 
@@ -90,11 +91,14 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     /** Call before the log thread and the replica thread start. */
     void start() {
-        parts.logThread.watchBy(this);
+        parts.logThread.setWatcher(this);
         policy.start(nowMs());
     }
 
-    /** Returns false if a write to a reserve file may still be running. Any thread may call this. */
+    /**
+     * Stops the thread for short tasks. Returns false if it may still be writing a reserve file, a placeholder that sets disk space aside.
+     * Any thread may call this.
+     */
     boolean stop() throws InterruptedException {
         shortWork.shutdown();
         return shortWork.awaitTermination(STOP_SECONDS, SECONDS);
@@ -161,7 +165,7 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
         });
     }
 
-    /** Called by the replica thread. */
+    /** Called by the replica thread after it has applied transactions. */
     void onApplied() {
         if (awaitedZxid != Long.MAX_VALUE
                 && parts.replicaThread.replica().tree().lastZxid() >= awaitedZxid) {
@@ -175,7 +179,7 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
             "FutureReturnValueIgnored") // The snapshot thread logs a failure, and completes the future with null.
     public void takeSnapshot() {
         parts.replicaThread.post(
-                () -> awaitedZxid = Long.MAX_VALUE); // After a timeout, a late event would end the next wait too early.
+                () -> awaitedZxid = Long.MAX_VALUE); // Cancel a wait that has timed out, so that it cannot fire later.
         parts.snapshots.take().thenAccept(taken -> post(taken == null ? Result.FAILED : Result.SNAPSHOT_WRITTEN));
     }
 

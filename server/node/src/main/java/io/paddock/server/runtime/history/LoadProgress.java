@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports the progress of a long start, in the log and in a file. The client port opens only after the data has loaded, so
- * {@code zkServer.sh}, {@code paddock status} and the container's probe read that file. It has one line: the process id, a space, and
- * the message. A short start writes nothing.
+ * {@code zkServer.sh}, {@code paddock status} and the container's probe read that file instead. The file has one line: the process id, a
+ * space, and the message. A short start writes nothing.
  *
  * <p>Thread-safe.
  */
@@ -29,7 +29,7 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
 
     private final Disk disk;
     private final Path file;
-    private final Path draft;
+    private final Path temporaryFile;
     private final LongSupplier clockNanos;
     private final long startNanos;
     private long reportedNanos;
@@ -38,7 +38,7 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
     LoadProgress(Disk disk, Path dataDir, LongSupplier clockNanos) {
         this.disk = disk;
         this.file = dataDir.resolve(FILE_NAME);
-        this.draft = dataDir.resolve(FILE_NAME + ".tmp");
+        this.temporaryFile = dataDir.resolve(FILE_NAME + ".tmp");
         this.clockNanos = clockNanos;
         this.startNanos = clockNanos.getAsLong();
         this.reportedNanos = startNanos;
@@ -52,7 +52,7 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
             return;
         }
         reportedNanos = nowNanos;
-        String message = "Loading " + path.getFileName() + placeAmongLogs(path) + ": "
+        String message = "Loading " + path.getFileName() + remainingLogsText(path) + ": "
                 + SizeText.usage(position, sizeBytes) + " after "
                 + TimeUnit.NANOSECONDS.toSeconds(nowNanos - startNanos) + " s";
         LOG.info("{}", message);
@@ -61,7 +61,7 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
         }
     }
 
-    private String placeAmongLogs(Path path) {
+    private String remainingLogsText(Path path) {
         String name = path.getFileName().toString();
         if (!LogFile.isNamed(name)) {
             return "";
@@ -79,8 +79,8 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
 
     private void publish(String message) {
         try {
-            Files.writeString(draft, ProcessHandle.current().pid() + " " + message + "\n");
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(temporaryFile, ProcessHandle.current().pid() + " " + message + "\n");
+            Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             LOG.debug("Cannot write {}; the start continues", file, e);
         }
@@ -96,7 +96,7 @@ final class LoadProgress implements ObservedDisk.Observer, AutoCloseable {
             return;
         }
         try {
-            BusyFiles.deleteIfExists(draft);
+            BusyFiles.deleteIfExists(temporaryFile);
             BusyFiles.deleteIfExists(file);
         } catch (IOException e) {
             LOG.debug("Cannot delete {}; the start continues", file, e);

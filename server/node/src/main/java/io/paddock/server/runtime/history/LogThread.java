@@ -34,7 +34,13 @@ public final class LogThread implements Runnable {
     @FunctionalInterface
     interface Watcher {
 
-        /** Receives the fully fsynced log and the value of {@link #appendedBytes}. Returns how long the log thread may sleep, in ns. */
+        /**
+         * Returns how long the log thread may sleep, in ns.
+         *
+         * @param log the log, with all of its records fsynced
+         * @param appendedBytes the length of all records that the log thread has appended
+         * @param afterTask true if the log thread has just run a {@link LogTask}
+         */
         long betweenBatches(TxnLog log, long appendedBytes, boolean afterTask) throws InterruptedException;
     }
 
@@ -62,7 +68,7 @@ public final class LogThread implements Runnable {
 
     private Watcher watcher = (current, bytes, afterTask) -> IDLE_NANOS;
 
-    /** Only this thread may write to {@code counters}. */
+    /** Creates the thread without starting it. Only the log thread may write to {@code counters}. */
     public LogThread(
             TxnLog log,
             SnapshotSchedule snapshots,
@@ -80,7 +86,7 @@ public final class LogThread implements Runnable {
     }
 
     /** Call before the start. */
-    void watchBy(Watcher newWatcher) {
+    void setWatcher(Watcher newWatcher) {
         watcher = newWatcher;
     }
 
@@ -88,7 +94,7 @@ public final class LogThread implements Runnable {
         thread.start();
     }
 
-    /** Takes ownership of the list. */
+    /** Queues the proposals for the log, and takes ownership of the list. */
     public void append(List<Proposal> proposals) {
         mailbox.post(new Submission(proposals, System.nanoTime()));
     }
@@ -98,7 +104,7 @@ public final class LogThread implements Runnable {
         mailbox.post(task);
     }
 
-    /** Runs the action before any proposal that is appended later is written. */
+    /** Runs the action on the log thread, before the proposals of any later {@link #append} are written. */
     public void execute(Runnable action) {
         runLater(current -> {
             action.run();

@@ -44,49 +44,50 @@ public final class SnapshotThread {
     private final ScheduledThreadPoolExecutor executor;
     private final SnapshotWriter writer;
     private final Retention retention;
-    private final int keep;
+    private final int retainCount;
     private final Supplier<CompletableFuture<TreeCapture>> capture;
     private final Counters counters;
-    private final Object files;
+    private final Object fileLock;
     private final HistoryChanges changes;
 
-    /** True while a snapshot is being written. Guarded by this, as is {@link #next}. */
+    /** True while a snapshot is being written. This field and {@link #next} are guarded by {@code this}. */
     private boolean busy;
 
     /** The result shared by all callers that requested a snapshot during the current one; null if there are none. */
     private CompletableFuture<DataAccess.WrittenSnapshot> next;
 
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
-    private BooleanSupplier hasTime = () -> false;
+    private BooleanSupplier mayThrottle = () -> false;
     private Consumer<Boolean> onFinished = written -> {};
-    /** Null if the needed files are not tracked. */
+    /** Tracks the files that the next start needs; may be null. */
     private NeededFiles neededFiles;
 
     private volatile boolean purges;
     /** Null if a purge keeps only the configured number of snapshots. */
     private volatile PurgeRule rule;
 
-    /** True if a caller waits for the current snapshot, or has requested the next one. Written by any thread. */
+    /** True if a caller waits for the current snapshot, or has already requested the next snapshot. Written by any thread. */
     private volatile boolean urgent;
 
     /**
      * @param counters this thread's counters
-     * @param files the lock that a thread holds while it removes or replaces history files
-     * @param changes tracks changes of the history; a tree that was captured before a change is not written after it
+     * @param fileLock the lock that a thread holds while it removes or replaces snapshots or transaction logs
+     * @param changes tracks truncations and replacements of the history (the snapshots and logs). A tree that was captured before such a
+     *     change must not be written after it
      */
     public SnapshotThread(
             SnapshotWriter writer,
             Retention retention,
-            int keep,
+            int retainCount,
             Supplier<CompletableFuture<TreeCapture>> capture,
             Counters counters,
-            Object files,
+            Object fileLock,
             HistoryChanges changes) {
-        this.files = files;
+        this.fileLock = fileLock;
         this.changes = changes;
         this.writer = writer;
         this.retention = retention;
-        this.keep = keep;
+        this.retainCount = retainCount;
         this.capture = capture;
         this.captureForOperator = capture;
         this.counters = counters;
@@ -105,7 +106,7 @@ public final class SnapshotThread {
         executor.scheduleWithFixedDelay(() -> purge(true), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Purges by this rule, and also after each snapshot. Call before {@link #startPurging}. */
+    /** Makes purges follow this rule, and runs an additional purge after each snapshot. Call before {@link #startPurging}. */
     public void purgeBy(PurgeRule newRule) {
         rule = newRule;
     }
@@ -124,17 +125,17 @@ public final class SnapshotThread {
      * While the condition is true, snapshots that no caller waits for are throttled in favor of the log. Call before the first
      * snapshot.
      */
-    void giveWayWhile(BooleanSupplier condition) {
-        hasTime = condition;
+    void throttleWhile(BooleanSupplier condition) {
+        mayThrottle = condition;
     }
 
     /**
      * Sets how the tree is captured for snapshots that a caller waits for. Call before the first snapshot.
      *
-     * @param ifShown yields null if clients must not see the tree, because it may contain transactions that are never committed
+     * @param captureIfReadable captures the tree; yields null while the tree may contain transactions that will never be committed
      */
-    void captureForOperatorBy(Supplier<CompletableFuture<TreeCapture>> ifShown) {
-        captureForOperator = ifShown;
+    void setOperatorCapture(Supplier<CompletableFuture<TreeCapture>> captureIfReadable) {
+        captureForOperator = captureIfReadable;
     }
 
     /** Starts a snapshot. Returns false if another snapshot is being written. Does not block; any thread may call this. */
@@ -171,10 +172,10 @@ public final class SnapshotThread {
 
     @SuppressWarnings("FutureReturnValueIgnored") // whenComplete handles both success and failure.
     private void begin(boolean awaited, CompletableFuture<DataAccess.WrittenSnapshot> taken) {
-        long history = changes.current();
+        long historyVersion = changes.current();
         (awaited ? captureForOperator : capture)
                 .get()
-                .thenApplyAsync(image -> write(image, history), executor)
+                .thenApplyAsync(captured -> write(captured, historyVersion), executor)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         LOG.error("Unexpected error in the snapshot thread", failure);
@@ -205,23 +206,23 @@ public final class SnapshotThread {
     }
 
     /** Returns null, and logs the reason, if no snapshot was written. */
-    private DataAccess.WrittenSnapshot write(TreeCapture image, long history) {
-        if (image == null) {
+    private DataAccess.WrittenSnapshot write(TreeCapture captured, long historyVersion) {
+        if (captured == null) {
             LOG.info("Skipping the requested snapshot: this server has stopped serving");
             return null;
         }
         long startNanos = System.nanoTime();
-        try (image) {
+        try (captured) {
             Path file;
-            synchronized (files) {
-                requireUnchanged(history);
-                image.readOnce(MEMORY.treeAndSnapshotBytes(), MEMORY.snapshotCopyBytes());
+            synchronized (fileLock) {
+                requireUnchanged(historyVersion);
+                captured.readOnce(MEMORY.treeAndSnapshotBytes(), MEMORY.snapshotCopyBytes());
                 BooleanSupplier shouldThrottle = () -> {
-                    requireUnchanged(history);
-                    return !urgent && image.keptBytes() < MEMORY.pacedSnapshotBytes() && hasTime.getAsBoolean();
+                    requireUnchanged(historyVersion);
+                    return !urgent && captured.keptBytes() < MEMORY.pacedSnapshotBytes() && mayThrottle.getAsBoolean();
                 };
                 SnapshotThrottle pace = new SnapshotThrottle(shouldThrottle, LockSupport::parkNanos);
-                file = writer.writePaced(image, pace);
+                file = writer.writePaced(captured, pace);
                 if (neededFiles != null) {
                     neededFiles.onSnapshotWritten(file);
                 }
@@ -233,17 +234,17 @@ public final class SnapshotThread {
             if (rule != null) {
                 runLater(0, () -> purge(false));
             }
-            return new DataAccess.WrittenSnapshot(file, image.zxid());
+            return new DataAccess.WrittenSnapshot(file, captured.zxid());
         } catch (HistoryChanged e) {
             LOG.info(
                     "Skipping snapshot {}: the log was truncated or replaced in the meantime.",
-                    Zxid.toHex(image.zxid()));
+                    Zxid.toHex(captured.zxid()));
             return null;
         } catch (TreeCapture.Outgrown e) {
             LOG.warn(
                     "Snapshot {} was aborted: {}. {}. The server retries later. Give this server a heap of"
                             + " three times its data size (ZK_SERVER_HEAP).",
-                    Zxid.toHex(image.zxid()),
+                    Zxid.toHex(captured.zxid()),
                     e.getMessage(),
                     consequence());
             return null;
@@ -251,7 +252,7 @@ public final class SnapshotThread {
             LOG.warn(
                     "Cannot write snapshot 0x{}: {}. {}. The server retries later. Check whether the disk of"
                             + " dataDir is full or failing.",
-                    Long.toHexString(image.zxid()),
+                    Long.toHexString(captured.zxid()),
                     e.getMessage(),
                     consequence());
             return null;
@@ -266,11 +267,11 @@ public final class SnapshotThread {
     }
 
     /**
-     * Also called after every chunk. A change of the history waits for the file lock, which a large snapshot would otherwise hold for
-     * minutes.
+     * Throws if the history has been truncated or replaced, or is about to be. Called before the snapshot and after each of its chunks.
+     * Such a change needs the file lock, which a large snapshot would otherwise hold for minutes.
      */
-    private void requireUnchanged(long history) {
-        if (!changes.isStill(history)) {
+    private void requireUnchanged(long historyVersion) {
+        if (!changes.isStill(historyVersion)) {
             throw new HistoryChanged();
         }
     }
@@ -280,25 +281,25 @@ public final class SnapshotThread {
     }
 
     /**
-     * Reads the retained snapshots without the file lock. Otherwise a snapshot from the leader would have to wait for the lock, and
-     * the leader would time out.
+     * Purges old snapshots and logs. The snapshots that will be retained are first verified, without holding the file lock. Otherwise
+     * saving a snapshot from the leader would have to wait for that lock, and the leader would time out.
      */
     private void purge(boolean periodic) {
-        long history = changes.current();
+        long historyVersion = changes.current();
         try {
             if (periodic) {
                 retention.distrustNewest();
             }
-            List<Path> removable = history == HistoryChanges.CHANGING
+            List<Path> removable = historyVersion == HistoryChanges.CHANGING
                     ? List.of()
                     : rule != null
-                            ? retention.removableBeyond(keep, rule, System.currentTimeMillis())
-                            : retention.removable(keep);
-            if (tryRemove(removable, history)) {
+                            ? retention.removableBeyond(retainCount, rule, System.currentTimeMillis())
+                            : retention.removable(retainCount);
+            if (tryRemove(removable, historyVersion)) {
                 return;
             }
         } catch (IOException | RuntimeException e) {
-            if (changes.isStill(history)) {
+            if (changes.isStill(historyVersion)) {
                 LOG.warn("Cannot purge old snapshots and logs: {}", e.getMessage());
                 return;
             }
@@ -315,13 +316,14 @@ public final class SnapshotThread {
     }
 
     private boolean tryPurgeForSpace(int snapshots, LongPredicate isClosed) {
-        long history = changes.current();
+        long historyVersion = changes.current();
         try {
-            List<Path> removable =
-                    history == HistoryChanges.CHANGING ? List.of() : retention.removableForSpace(snapshots, isClosed);
-            return !removable.isEmpty() && tryRemove(removable, history);
+            List<Path> removable = historyVersion == HistoryChanges.CHANGING
+                    ? List.of()
+                    : retention.removableForSpace(snapshots, isClosed);
+            return !removable.isEmpty() && tryRemove(removable, historyVersion);
         } catch (IOException | RuntimeException e) {
-            if (changes.isStill(history)) {
+            if (changes.isStill(historyVersion)) {
                 LOG.warn("Cannot purge old snapshots and logs: {}", e.getMessage());
             }
             return false;
@@ -329,15 +331,15 @@ public final class SnapshotThread {
     }
 
     /**
-     * Returns false if the history has changed. Takes the lock for a few files at a time, because deleting years of files takes longer
-     * than a leader waits for its learner.
+     * Deletes the files. Returns false if the history has changed meanwhile. Holds the file lock for only a few files at a time, because
+     * deleting the files of several years takes longer than a leader waits for a learner to synchronize.
      */
-    private boolean tryRemove(List<Path> removable, long history) throws IOException {
+    private boolean tryRemove(List<Path> removable, long historyVersion) throws IOException {
         int from = 0;
         do {
             int to = Math.min(removable.size(), from + REMOVAL_BATCH_FILES);
-            synchronized (files) {
-                if (!changes.isStill(history)) {
+            synchronized (fileLock) {
+                if (!changes.isStill(historyVersion)) {
                     return false;
                 }
                 retention.remove(removable.subList(from, to));

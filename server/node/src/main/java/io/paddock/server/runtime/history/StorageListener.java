@@ -13,19 +13,22 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes the events of the transaction log to the metrics, the server's log and the file trackers. Called by the log thread. */
+/**
+ * Passes the events of the transaction log to the metrics, the server's log messages, and the classes that track the log files. Called by
+ * the log thread.
+ */
 final class StorageListener extends LogSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageListener.class);
 
     private final Counters counters;
     private final DirectoryLock lock;
-    private final Runnable moved;
+    private final Runnable onProgress;
     private final NeededFiles neededFiles;
     private final LogIndex index;
 
     /** Written by the log thread, read by any thread. */
-    private volatile long slowForces;
+    private volatile long slowFsyncs;
 
     /**
      * @param counters the log thread's counters
@@ -35,7 +38,7 @@ final class StorageListener extends LogSpace {
             Counters counters,
             DirectoryLock lock,
             DiskSpace space,
-            Runnable moved,
+            Runnable onProgress,
             NeededFiles neededFiles,
             LogIndex index) {
         super(space);
@@ -43,12 +46,12 @@ final class StorageListener extends LogSpace {
         this.index = index;
         this.counters = counters;
         this.lock = lock;
-        this.moved = moved;
+        this.onProgress = onProgress;
     }
 
     @Override
     public void moved() {
-        moved.run();
+        onProgress.run();
     }
 
     @Override
@@ -86,7 +89,7 @@ final class StorageListener extends LogSpace {
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only the log thread writes.
     public void slowForce(long tookMs, long fileBytes) {
-        slowForces = slowForces + 1;
+        slowFsyncs = slowFsyncs + 1;
         LOG.warn(
                 "fsync-ing the write ahead log in {} took {}ms which will adversely effect operation latency."
                         + "File size is {} bytes. See the ZooKeeper troubleshooting guide",
@@ -96,6 +99,6 @@ final class StorageListener extends LogSpace {
     }
 
     long slowForces() {
-        return slowForces;
+        return slowFsyncs;
     }
 }

@@ -1,8 +1,9 @@
 /**
- * The threads that write this server's files, and their assembly. The formats and the decisions are in {@code storage}.
+ * The threads that write this server's snapshots and transaction logs. The file formats, and the rules for when to write or delete a file,
+ * are in {@code storage}.
  *
- * <p>{@link Database} assembles everything, and {@link DatabaseLoader} reads the files at start. {@link LogThread} owns the log, and {@link
- * SnapshotThread} writes snapshots and purges. {@link DiskWatcher} connects the disk policy to the threads.
+ * <p>{@link Database} assembles everything, and {@link DatabaseLoader} reads the files at start. {@link LogThread} owns the log, and
+ * {@link SnapshotThread} writes snapshots and purges. {@link DiskWatcher} runs the checks of free disk space.
  *
  * <p><b>Uses:</b> {@code threads}, {@code settings}.
  */

@@ -14,13 +14,16 @@ import io.paddock.server.session.connection.ConnectRefusal;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.SessionListener;
 
-/** Records what happens to the connections of one event loop. Owned by that loop. */
-record ConnectionRecorder(Journal journal, ClientNames names, ServerClock clock, Runnable onLoopTick)
+/**
+ * Records the events of one event loop's connections in the session journal, from which operators can reconstruct what happened to a
+ * session. Owned by that loop.
+ */
+record ConnectionRecorder(Journal journal, ClientNames names, ServerClock clock, Runnable onPeriodicTick)
         implements SessionListener {
 
     /**
-     * Above this number of identities, the journal would show no additional names, even if each identity is stored in several
-     * encodings.
+     * Authentications are not recorded for a connection with more identities than this. The journal shows only the first few names of a
+     * client, so such an event would add nothing, even if each identity is stored in several encodings.
      */
     private static final int IDENTITIES_MAX = 8 * ClientNames.IDENTITIES_MAX;
 
@@ -42,7 +45,10 @@ record ConnectionRecorder(Journal journal, ClientNames names, ServerClock clock,
         }
     }
 
-    /** Records only gaps above 2/3 of the timeout, because some clients ping only after half of the timeout. */
+    /**
+     * Records that a client has sent nothing for a long time. Ignores gaps of up to 2/3 of the session timeout, because some clients ping
+     * only after half of the timeout.
+     */
     @Override
     public void onSilenceEnded(Connection connection, long silentMs) {
         if (silentMs > 2L * connection.timeoutMs() / 3) {
@@ -65,7 +71,7 @@ record ConnectionRecorder(Journal journal, ClientNames names, ServerClock clock,
 
     @Override
     public void onHeartbeatsReported() {
-        onLoopTick.run();
+        onPeriodicTick.run();
     }
 
     private Client clientOf(Connection connection) {

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the journal at a fixed interval, so that the threads that record events never have to wake another thread. If it wakes late, the whole
- * process has paused. The thread that assembles the server starts and stops it.
+ * The thread that writes the session journal. It writes at a fixed interval, so that the threads that record events never have to wake
+ * another thread. If this thread wakes late, it records a pause of the whole process. The thread that assembles the server starts and stops
+ * it.
  */
 final class JournalThread {
 
@@ -22,7 +23,7 @@ final class JournalThread {
 
     private static final long INTERVAL_MS = 200;
 
-    /** A disk that hangs must not delay the server's stop for longer. */
+    /** How long a stop waits for this thread. A disk that hangs must not delay the stop indefinitely. */
     private static final long STOP_MS_MAX = 2_000;
 
     private final Journal journal;
@@ -62,7 +63,7 @@ final class JournalThread {
         }
     }
 
-    /** Returns true if the server is stopping. */
+    /** Sleeps for one interval, and records a pause if it wakes late. Returns true if the server is stopping. */
     private boolean awaitNextBatch() throws InterruptedException {
         long collectedMs = collectionMs();
         long startNanos = System.nanoTime();

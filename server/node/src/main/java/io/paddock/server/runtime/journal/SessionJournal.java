@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The session journal of a running server. The replica thread calls the methods that begin with {@code on}. The other methods document
- * their thread.
+ * The session journal of a running server: files that record the connects, disconnects and expiries of sessions, so that operators can find
+ * out what happened to a session. The replica thread calls the methods that begin with {@code on}. The comments of the other methods name
+ * their threads.
  */
 public final class SessionJournal {
 
@@ -48,7 +49,10 @@ public final class SessionJournal {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionJournal.class);
 
-    /** The free space that the journal requires. This protects the disk before the disk policy has first measured it. */
+    /**
+     * The free space that the journal requires. This check protects the disk until the server's regular monitoring of disk space has its
+     * first measurement.
+     */
     private static final long FREE_BYTES_MIN = 4 << 20;
 
     private final ServerClock clock;
@@ -58,15 +62,15 @@ public final class SessionJournal {
     private final LongAdder dropped = new LongAdder();
     private final LogLimiter dropWarnings = new LogLimiter();
 
-    /** Both are null if the journal is disabled. */
+    /** This field and the next are null if the journal is disabled. */
     private final Journal journal;
 
     private final JournalThread thread;
 
-    /** False while the server catches up, when it applies transactions long after their commit. */
+    /** True while the server is serving. Otherwise it may be catching up, and applying transactions long after their commit. */
     private boolean serving;
 
-    /** Create it only while this process holds the lock on the data directory. */
+    /** Creates the journal. Call only while this process holds the lock on the data directory. */
     public SessionJournal(
             ServerConfig config, Machine machine, ReplicaThread replica, long replicaTickMs, Metrics metrics) {
         int tickMs = config.sessions().tickMs();
@@ -121,7 +125,7 @@ public final class SessionJournal {
         }
     }
 
-    /** Returns the listener for one shard. Any thread may call this. */
+    /** Returns a listener for the connections of one event loop. Any thread may call this. */
     public SessionListener newShardListener() {
         return journal == null
                 ? SessionListener.NONE
@@ -144,8 +148,9 @@ public final class SessionJournal {
     }
 
     /** Any thread may call this. */
-    public static Ephemerals ephemerals(int count, List<Path> some) {
-        return new Ephemerals(count, some.stream().map(ClientNames::shorten).toList());
+    public static Ephemerals ephemerals(int count, List<Path> samplePaths) {
+        return new Ephemerals(
+                count, samplePaths.stream().map(ClientNames::shorten).toList());
     }
 
     public void onTransition(EnsembleRole to) {
@@ -166,19 +171,19 @@ public final class SessionJournal {
     }
 
     /**
-     * Records the end of a session. Both Paddock and ZooKeeper give a closeSession transaction the cxid 0 unless the client requested
-     * it.
+     * Records the end of a session. Both Paddock and ZooKeeper give a closeSession transaction the cxid 0 unless the client requested the
+     * close.
      */
     public void onEnded(TxnHeader close, List<Change> deleted) {
         if (close.sessionId() != 0) {
-            List<Path> some =
+            List<Path> samplePaths =
                     deleted.stream().limit(PATHS_MAX).map(Change::path).toList();
             record(new Ended(
                     serving ? clock.wallMs() : close.timeMs(),
                     close.sessionId(),
                     close.zxid(),
                     close.cxid() != 0,
-                    ephemerals(deleted.size(), some)));
+                    ephemerals(deleted.size(), samplePaths)));
         }
     }
 

@@ -2,7 +2,10 @@ package io.paddock.server.runtime.logging;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the lines that this process has dropped, once for each appender that missed them. Does not depend on Logback. Thread-safe. */
+/**
+ * Counts the log lines that this process has dropped because an appender was too slow. A line counts once for each appender that missed it.
+ * Does not depend on Logback. Thread-safe.
+ */
 public enum DroppedLines {
     ORDINARY,
     AUDIT;
@@ -10,7 +13,7 @@ public enum DroppedLines {
     /** The name of ZooKeeper's audit logger, which existing logging configurations refer to. */
     public static final String AUDIT_LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
-    @SuppressWarnings("ImmutableEnumChecker") // Logging belongs to the process, and so does the count.
+    @SuppressWarnings("ImmutableEnumChecker") // The count is global, like logging itself.
     private final LongAdder count = new LongAdder();
 
     public long count() {

@@ -25,7 +25,7 @@ public final class JsonLog {
         this.context = context;
     }
 
-    /** Takes effect now and after each reload of the configuration. {@code loggers} must be Logback's. */
+    /** Takes effect now and after each reload of the configuration. {@code loggers} must be Logback's logger factory. */
     public static JsonLog install(ILoggerFactory loggers) {
         JsonLog log = new JsonLog((LoggerContext) loggers);
         Reloads.applyAlways(log.context, log::replacePatterns);
@@ -58,7 +58,10 @@ public final class JsonLog {
         }
     }
 
-    /** Keeps an encoder that has no layout, because the operator has then already chosen a structured format. */
+    /**
+     * Switches the appender to JSON. Leaves an encoder without a layout unchanged, because the operator has then already chosen a
+     * structured format.
+     */
     @SuppressWarnings("unchecked") // A wrapper forwards the same event type that it receives.
     private void replacePattern(Appender<ILoggingEvent> appender) {
         if (appender instanceof QueuedAppender queue) {

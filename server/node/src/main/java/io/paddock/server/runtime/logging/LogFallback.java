@@ -17,15 +17,15 @@ import java.util.List;
 import org.slf4j.ILoggerFactory;
 
 /**
- * Writes the log and the audit log to standard output if a faulty {@code logback.xml} leaves them without an appender. Logback skips
- * what it cannot apply, and the Logback version in Paddock skips more than the version in ZooKeeper. If Logback accepts the file
- * without a warning, a missing appender counts as intentional.
+ * Writes the log and the audit log to standard output if a faulty {@code logback.xml} leaves them without an appender. Logback skips the
+ * elements of that file that it cannot apply, and the Logback version in Paddock skips more than the version in ZooKeeper. If Logback
+ * accepts the file without a warning, a missing appender counts as intentional.
  *
  * <p>Used by the thread that loads Logback's configuration.
  */
 public final class LogFallback {
 
-    /** The logger that represents the server's log. Its package reports the start, the configuration and the exit. */
+    /** The logger that represents the server's log. Classes in this package log the start, the configuration and the exit. */
     public static final String SERVER_LOGGER = "io.paddock.server.runtime";
 
     private static final String PATTERN = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n";
@@ -46,7 +46,7 @@ public final class LogFallback {
     /**
      * Takes effect now and after each reload. Call this after all other changes to the loggers.
      *
-     * @param loggers must be Logback's
+     * @param loggers must be Logback's logger factory
      * @param json null unless the log is JSON
      */
     public static void install(ILoggerFactory loggers, JsonLog json, LogQueues queues) {
@@ -61,7 +61,7 @@ public final class LogFallback {
 
     /** Returns true if the logger's lines reach an appender that has started. */
     public static boolean hasAppender(Logger logger) {
-        for (Logger each : lineage(logger)) {
+        for (Logger each : withAncestors(logger)) {
             if (anyWorks(each.iteratorForAppenders())) {
                 return true;
             } else if (!each.isAdditive()) {
@@ -104,7 +104,7 @@ public final class LogFallback {
 
     /** Connects the logger to its parents' appenders. If they have none, adds a console appender to {@code owner}. */
     private void restore(Logger logger, Logger owner) {
-        for (Logger each : lineage(logger)) {
+        for (Logger each : withAncestors(logger)) {
             each.setAdditive(true);
             if (hasAppender(logger)) {
                 return;
@@ -131,14 +131,14 @@ public final class LogFallback {
     }
 
     /** Returns the logger and its parents, up to the root. */
-    private static List<Logger> lineage(Logger logger) {
-        List<Logger> lineage = new ArrayList<>();
+    private static List<Logger> withAncestors(Logger logger) {
+        List<Logger> chain = new ArrayList<>();
         String name = logger.getName();
         for (int end = name.length(); end > 0; end = name.lastIndexOf('.', end - 1)) {
-            lineage.add(logger.getLoggerContext().getLogger(name.substring(0, end)));
+            chain.add(logger.getLoggerContext().getLogger(name.substring(0, end)));
         }
-        lineage.add(logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME));
-        return lineage;
+        chain.add(logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME));
+        return chain;
     }
 
     private static boolean anyWorks(Iterator<? extends Appender<?>> appenders) {

@@ -2,12 +2,15 @@ package io.paddock.server.runtime.logging;
 
 /** The format of the server's log, as {@code ZOO_LOG_FORMAT} chooses it. This class works without Logback. */
 public enum LogFormat {
-    /** The patterns of {@code logback.xml}. */
+    /** Text lines, formatted by the patterns in {@code logback.xml}. */
     TEXT,
     JSON,
     INVALID;
 
-    /** The scripts pass the variable as a property, because {@code zookeeper-env.sh} may set it without exporting it. */
+    /**
+     * Returns the value of {@code ZOO_LOG_FORMAT}. The scripts pass that variable as a system property, because {@code zookeeper-env.sh}
+     * may set it without exporting it.
+     */
     public static String setting() {
         String value = System.getProperty("paddock.log.format", System.getenv("ZOO_LOG_FORMAT"));
         return value == null ? "" : value;

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.ILoggerFactory;
 
-/** Puts a {@link QueuedAppender} before each appender of the operator's configuration. Thread-safe. */
+/**
+ * Wraps each appender of the operator's Logback configuration in a {@link QueuedAppender}, so that a blocked appender cannot block the
+ * server. Thread-safe.
+ */
 public final class LogQueues {
 
     /** How long an exit, or a reload of the configuration, waits for appenders. */
@@ -25,14 +28,14 @@ public final class LogQueues {
         this.context = context;
     }
 
-    /** Installs the queues now and after each reload of the configuration. {@code loggers} must be Logback's. */
+    /** Installs the queues now and after each reload of the configuration. {@code loggers} must be Logback's logger factory. */
     public static LogQueues install(ILoggerFactory loggers, long queueBytes) {
         LogQueues installed = new LogQueues((LoggerContext) loggers, queueBytes);
         Reloads.applyAlways(installed.context, installed::wrapAppenders);
         return installed;
     }
 
-    /** Waits until the queued lines are written, but not for an appender that stays blocked. */
+    /** Waits until the queued lines are written, or until {@link #FLUSH_NANOS} have passed. */
     public void flush() {
         long deadlineNanos = System.nanoTime() + FLUSH_NANOS;
         for (QueuedAppender queue : queues) {

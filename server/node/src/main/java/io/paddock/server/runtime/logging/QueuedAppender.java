@@ -13,15 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs an appender on a thread of its own. Logback's {@code AsyncAppender} either blocks for ever or drops lines in every burst, and
- * counts nothing.
+ * Runs an appender on a thread of its own. Logback's {@code AsyncAppender} is not suitable: it either blocks indefinitely or drops lines in
+ * every burst, and it does not count dropped lines.
  *
  * <ul>
- *   <li>An ordinary line of level INFO or above is rare. Its caller waits briefly until it is written, so the line survives a kill of
- *       the process.
- *   <li>Audit and debug lines can come faster than any appender writes them. Their caller waits only for space in the queue. If no
- *       space becomes free in time, such lines are dropped until half of the queue is free. The rare lines may use twice the queue's
- *       limit, so a flood does not displace them.
+ *   <li>Lines of level INFO or above, other than audit lines, are rare. The caller waits briefly until such a line is written, so the line
+ *       is not lost if the process is killed.
+ *   <li>Audit and debug lines can come faster than any appender writes them. Their caller waits only for space in the queue. If no space
+ *       becomes free in time, such lines are dropped until half of the queue is free. The rare lines may use twice the queue's limit, so a
+ *       flood of audit or debug lines does not displace them.
  * </ul>
  *
  * <p>When the appender works again, it receives a line with the number of dropped lines. Thread-safe.
@@ -29,15 +29,15 @@ import java.util.function.BooleanSupplier;
 public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     /**
-     * A caller waits in time slices of this length and counts them, so a pause of the whole process does not look like a blocked
-     * appender.
+     * A caller waits in time slices of this length, and measures its timeout by counting slices. So a pause of the whole process does not
+     * look like a blocked appender.
      */
     private static final long SLICE_MS = 10;
 
     private static final int SLICES_FOR_WRITING = 3;
     private static final int SLICES_FOR_SPACE = 25;
 
-    /** The estimated heap usage of a queued event without its text. The next constant is for its stack trace. */
+    /** The estimated heap usage of a queued event without its text. {@link #THROWABLE_BYTES} is the estimate for a stack trace. */
     private static final int EVENT_BYTES = 300;
 
     private static final int THROWABLE_BYTES = 8 << 10;
@@ -48,7 +48,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     private final Logger logger;
     private final long bytesMax;
 
-    /** Also the lock for all following fields. A job stays in the queue while it runs. */
+    /** The pending jobs. This object is also the lock for all following fields. A job stays in the queue while it runs. */
     private final ArrayDeque<Job> queue = new ArrayDeque<>();
 
     private long queuedBytes;
@@ -84,7 +84,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
         super.start();
     }
 
-    /** The writer stops the target after the queued lines. */
+    /** Stops this appender. The writer thread stops the target appender after it has written the queued lines. */
     @Override
     public void stop() {
         super.stop();
@@ -100,7 +100,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
 
     @Override
     protected void append(ILoggingEvent event) {
-        event.getCallerData(); // Only this thread's stack shows the caller.
+        event.getCallerData(); // Must be computed here, from the calling thread's stack.
         Job job = new Job(() -> target.doAppend(event), prepare(event));
         if (event.getLoggerName().equals(DroppedLines.AUDIT_LOGGER)) {
             addFrequent(job, DroppedLines.AUDIT, 1);
@@ -158,7 +158,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
             }
             dropping = true;
         }
-        // Other appenders may still work.
+        // Log a warning, because other appenders may still work.
         logger.warn(
                 "Log appender {} is blocked or too slow. Audit and debug lines are dropped until it catches up",
                 getName());
@@ -180,8 +180,8 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     }
 
     /**
-     * Returns false if the condition is still false after that many slices. An interrupt does not end the wait, and the thread keeps
-     * its interrupt status.
+     * Waits for the condition. Returns false if it is still false after the given number of time slices. An interrupt does not end the
+     * wait, and the thread keeps its interrupt status.
      */
     private boolean await(BooleanSupplier condition, long slices) {
         boolean interrupted = false;
@@ -227,7 +227,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
         }
     }
 
-    /** Returns null after the last job. */
+    /** Waits for the next job. Returns null once this appender is stopped and the queue is empty. */
     private Job next() throws InterruptedException {
         synchronized (queue) {
             while (queue.isEmpty() && !stopped) {

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
  * @param disk stores the transaction logs and snapshots
  * @param clock the clock for sessions and znodes
  * @param clientWires called with each client connection, on its event loop, before the first read
- * @param memberWires the same for connections to and from other servers
+ * @param memberWires called in the same way with each connection to or from another server
  */
 public record Machine(Disk disk, ServerClock clock, Consumer<Channel> clientWires, Consumer<Channel> memberWires) {
 
-    /** Returns the real machine with a different disk. */
+    /** Returns the real clock and network, with the given disk. */
     public static Machine with(Disk disk) {
-        return new Machine(disk, ServerClock.REAL, wire -> {}, wire -> {});
+        return new Machine(disk, ServerClock.REAL, channel -> {}, channel -> {});
     }
 
     /** Returns the real disk, clock and network. */

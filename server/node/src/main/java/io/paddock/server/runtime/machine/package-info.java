@@ -1,6 +1,6 @@
 /**
- * The disk, the clock and the network that a server uses. A server process uses the real ones. A program that embeds a
- * server may replace them, which is how tests skip an hour, fail a disk or break a connection.
+ * The disk, the clock and the network that a server uses. A server process uses the real disk, clock and network. A program that embeds a
+ * server may replace them. Tests do that to advance the clock, or to inject disk and network failures.
  *
  * <p><b>Uses:</b> {@code storage}, for the disk interface.
  */

@@ -21,9 +21,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Supplies the data for a learner that is missing more transactions than are kept in memory. The learner gets
- * transactions from the log where that pays off, and otherwise a snapshot (decisions 0011 and 0037). Immutable. Each
- * source is owned by the helper thread of its connection.
+ * Supplies the data for a learner that is missing more transactions than the leader keeps in memory. The learner gets transactions from the
+ * log on disk if that is cheaper, and otherwise a snapshot (decisions 0011 and 0037). Immutable.
+ *
+ * <p>The methods return a {@link SnapshotSource}, which writes the data to the learner's connection. Each source is used only by the helper
+ * thread of that connection. A capture ({@link TreeCapture}) is a copy-on-write image of the tree, from which a snapshot is written.
  */
 final class CatchUpSources {
 
@@ -33,9 +35,9 @@ final class CatchUpSources {
      * The log that is scanned may be this many times the size of a snapshot, because scanning is much faster than sending a snapshot
      * to a learner.
      */
-    private static final long FILE_TO_SNAPSHOT = 4;
+    private static final long SCANNED_BYTES_FACTOR = 4;
 
-    /** The search may take the learner's timeout divided by this number. */
+    /** The search in the log may take at most the learner's timeout ({@code initLimit}) divided by this number. */
     private static final long SEARCH_TIMEOUT_DIVISOR = 4;
 
     private final MemoryBudget memory;
@@ -62,15 +64,15 @@ final class CatchUpSources {
      *
      * @param treeBytes the approximate heap usage of the captured tree
      * @param snapshotBytes the approximate size of its snapshot on the network
-     * @param chosen called by the helper thread with true for the log, and false for a snapshot
+     * @param onChosen called by the helper thread with true for the log, and false for a snapshot
      */
     SnapshotSource logOrTree(
-            long link,
+            long connection,
             MissingTxnRange missing,
             TreeCapture capture,
             long treeBytes,
             long snapshotBytes,
-            Consumer<Boolean> chosen) {
+            Consumer<Boolean> onChosen) {
         LogDiff.Limits limits = limits(snapshotBytes, memory.logDiffBytes(treeBytes));
         return new TreeSource(capture) {
             @Override
@@ -78,8 +80,8 @@ final class CatchUpSources {
                 capture.readOnce(
                         memory.treeAndTransferBytes(),
                         memory.snapshotCopyBytes()); // Sets the capture's memory limit before the search.
-                LogDiff diff = tryFind(link, missing, limits, capture);
-                chosen.accept(diff != null);
+                LogDiff diff = tryFind(connection, missing, limits, capture);
+                onChosen.accept(diff != null);
                 if (diff == null) {
                     return false;
                 }
@@ -94,20 +96,24 @@ final class CatchUpSources {
         };
     }
 
-    /** Sends a part of the log, or nothing; see {@code EnsembleEffects.sendLogPart}. */
+    /**
+     * Returns a source that sends the first part of the missing transactions from the log, or nothing if sending in parts is unnecessary or
+     * impossible. See {@code EnsembleEffects.sendLogPart}.
+     */
     SnapshotSource logPart(
-            long link,
+            long connection,
             MissingTxnRange missing,
             long learnerBytes,
             boolean established,
             long treeBytes,
             long snapshotBytes) {
-        // Half, because the final DIFF must hold a part and the writes that arrive meanwhile.
+        // A part may use only half of the heap limit, because the final DIFF must hold one part plus the writes that
+        // arrive meanwhile.
         LogDiff.Limits limits = limits(snapshotBytes, Math.min(learnerBytes, memory.logDiffBytes(treeBytes) / 2));
         return new SnapshotSource() {
             @Override
             public boolean tryWriteInstead(OutputStream out) throws IOException {
-                LogPart part = tryFindPart(link, missing, limits);
+                LogPart part = tryFindPart(connection, missing, limits);
                 if (part != null) {
                     LOG.atLevel(part.isFirst() ? Level.INFO : Level.DEBUG)
                             .log(
@@ -129,10 +135,10 @@ final class CatchUpSources {
         };
     }
 
-    private LogPart tryFindPart(long link, MissingTxnRange missing, LogDiff.Limits limits) {
+    private LogPart tryFindPart(long connection, MissingTxnRange missing, LogDiff.Limits limits) {
         long startNanos = System.nanoTime();
         try {
-            return log.tryFindPart(link, missing, limits, () -> System.nanoTime() - startNanos < searchNanosMax);
+            return log.tryFindPart(connection, missing, limits, () -> System.nanoTime() - startNanos < searchNanosMax);
         } catch (IOException | UncheckedIOException e) {
             LOG.debug("Cannot send a part of the log", e); // The search for a DIFF follows, and logs its reason.
             return null;
@@ -142,7 +148,7 @@ final class CatchUpSources {
     private LogDiff.Limits limits(long snapshotBytes, long heapBytes) {
         long sentBytes =
                 sizeFactor == 0 ? Long.MAX_VALUE : (long) (sizeFactor * (double) snapshotBytes); // As in ZooKeeper 3.9.
-        return new LogDiff.Limits(sentBytes, heapBytes, FILE_TO_SNAPSHOT * snapshotBytes);
+        return new LogDiff.Limits(sentBytes, heapBytes, SCANNED_BYTES_FACTOR * snapshotBytes);
     }
 
     private static LogDiff.Sink sink(OutputStream out) {
@@ -155,15 +161,15 @@ final class CatchUpSources {
     }
 
     /**
-     * Checks the capture's memory limit during the search, because the capture retains the old version of each znode that changes
-     * meanwhile.
+     * Searches the log for the missing transactions. Returns null if a snapshot must be sent instead. Checks the capture's memory limit
+     * during the search, because the capture retains the old version of each znode that changes meanwhile.
      */
-    private LogDiff tryFind(long link, MissingTxnRange missing, LogDiff.Limits limits, TreeCapture capture) {
+    private LogDiff tryFind(long connection, MissingTxnRange missing, LogDiff.Limits limits, TreeCapture capture) {
         long startNanos = System.nanoTime();
-        String why =
+        String reason =
                 "they exceed snapshotSizeFactor or the available heap, or their log file is much larger than a snapshot";
         try {
-            LogDiff diff = log.tryFindDiff(link, missing, limits, () -> {
+            LogDiff diff = log.tryFindDiff(connection, missing, limits, () -> {
                 capture.requireRoom();
                 return System.nanoTime() - startNanos < searchNanosMax;
             });
@@ -171,14 +177,14 @@ final class CatchUpSources {
                 return diff;
             }
         } catch (IOException | UncheckedIOException e) {
-            why = e.getMessage();
+            reason = e.getMessage();
         }
-        LOG.info("Sending a learner a snapshot instead of {} transactions: {}", missing.count(), why);
+        LOG.info("Sending a learner a snapshot instead of {} transactions: {}", missing.count(), reason);
         return null;
     }
 
     private class TreeSource implements SnapshotSource {
-        /** Null once it is closed. */
+        /** Null once this source is closed. */
         private TreeCapture capture;
 
         TreeSource(TreeCapture capture) {

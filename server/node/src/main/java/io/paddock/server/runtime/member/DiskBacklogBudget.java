@@ -4,8 +4,8 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.tree.Tree;
 
 /**
- * The heap budget for transactions that wait for the disk: half of the heap that trees, tree captures and clients leave
- * free (decision 0031).
+ * The heap budget for transactions that have not been written to disk yet (decision 0031). The budget is half of the free heap. The tree,
+ * the old znode versions that running snapshots retain, and the clients' connections and watches all count as used heap.
  *
  * <p>Owned by the replica thread.
  */
@@ -27,7 +27,7 @@ final class DiskBacklogBudget {
         nextTreeBytes = 0;
     }
 
-    long bytesBeside(Tree tree, long clientStateBytes) {
+    long budgetBytes(Tree tree, long clientStateBytes) {
         return memory.diskBacklogBytes(tree.heapBytes() + tree.capturedBytes() + nextTreeBytes + clientStateBytes);
     }
 }

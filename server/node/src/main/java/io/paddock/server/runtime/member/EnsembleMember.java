@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Assembles a server of an ensemble, and runs the work of its parts after each step. Owned by the replica thread. */
+/**
+ * Assembles the components of a server in an ensemble. Updates those components after each step, that is, after each iteration of the
+ * replica thread's loop. Owned by the replica thread.
+ */
 final class EnsembleMember implements RunMode {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class FlapDetector {
 
-    /** This many short connections in a row are not a coincidence. */
+    /** The server counts as flapping after this many short connections in a row. */
     private static final int FLAPS_MIN = 4;
 
     private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -55,7 +55,7 @@ final class FlapDetector {
     }
 
     /** Returns true if a warning about the flapping is due, which is at most once a minute. */
-    boolean toBeTold(long nowNanos) {
+    boolean isWarningDue(long nowNanos) {
         return isFlapping() && warnings.tryLog(nowNanos) != null;
     }
 }

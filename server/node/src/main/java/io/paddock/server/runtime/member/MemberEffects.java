@@ -26,7 +26,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out each effect of a replica in an ensemble, or passes it to the responsible part. Owned by the replica thread. */
+/**
+ * Carries out the effects of a replica in an ensemble. The replica does no I/O itself. Instead it requests effects, such as sending a
+ * packet or appending to the log, through {@link PeerWorld}. This class passes most of them to the responsible component. Owned by the
+ * replica thread.
+ */
 final class MemberEffects implements PeerWorld {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberEffects.class);
@@ -34,7 +38,7 @@ final class MemberEffects implements PeerWorld {
     private final ReplicaThread replicaThread;
     private final ServingPeriods periods;
     private final PeerNetwork network;
-    private final CatchUpSources catchUps;
+    private final CatchUpSources catchUpSources;
     private final int observerMasterPort;
     private final RoleTimes times;
     private final MemberStorage storage;
@@ -45,7 +49,7 @@ final class MemberEffects implements PeerWorld {
         this.replicaThread = parts.replicaThread();
         this.periods = parts.clients().periods();
         this.network = network;
-        this.catchUps = new CatchUpSources(
+        this.catchUpSources = new CatchUpSources(
                 parts.config(), parts.memory(), parts.database().catchUpLog());
         this.observerMasterPort = parts.config().ensemble().observers().masterPort();
         this.times = times;
@@ -68,12 +72,15 @@ final class MemberEffects implements PeerWorld {
         }
     }
 
-    /** Every server writes its configuration into its own tree, without a transaction (storage, section 6). */
+    /**
+     * Writes the ensemble configuration to {@code /zookeeper/config}. Every server does this in its own tree, without a transaction
+     * (storage, section 6).
+     */
     private void showConfiguration() {
         Replica replica = replicaThread.replica();
-        Configuration shown = replica.participation().configuration();
-        byte[] text = shown.currentText();
-        replica.tree().showConfiguration(text, shown.version(), System.currentTimeMillis());
+        Configuration configuration = replica.participation().configuration();
+        byte[] text = configuration.currentText();
+        replica.tree().showConfiguration(text, configuration.version(), System.currentTimeMillis());
         replicaThread
                 .counters()
                 .record(Metric.WRITE_PER_NAMESPACE, "zookeeper", "/zookeeper/config".length() + text.length);
@@ -149,44 +156,47 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
-    public void send(long link, QuorumPacket packet) {
+    public void send(long connection, QuorumPacket packet) {
         times.sent(packet);
-        network.port().send(link, packet);
+        network.port().send(connection, packet);
     }
 
     @Override
-    public void sendSnapshot(long link, long label) {
+    public void sendSnapshot(long connection, long label) {
         times.sentSnapshot();
         network.port()
-                .sendSnapshot(link, label, catchUps.tree(replicaThread.replica().captureCommitted()));
+                .sendSnapshot(
+                        connection,
+                        label,
+                        catchUpSources.tree(replicaThread.replica().captureCommitted()));
     }
 
     @Override
-    public void sendLackOrSnapshot(long link, MissingTxnRange missing, long label) {
+    public void sendLackOrSnapshot(long connection, MissingTxnRange missing, long label) {
         Replica replica = replicaThread.replica();
         TreeCapture capture = replica.captureCommitted();
         Consumer<Boolean> counted = fromLog -> replicaThread.post(fromLog ? times::sentDiff : times::sentSnapshot);
-        SnapshotSource source = catchUps.logOrTree(
-                link, missing, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted);
-        network.port().sendSnapshot(link, label, source);
+        SnapshotSource source = catchUpSources.logOrTree(
+                connection, missing, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted);
+        network.port().sendSnapshot(connection, label, source);
     }
 
     @Override
-    public void sendLogPart(long link, MissingTxnRange missing, long heapBytes, boolean established) {
+    public void sendLogPart(long connection, MissingTxnRange missing, long heapBytes, boolean established) {
         Replica replica = replicaThread.replica();
-        SnapshotSource source = catchUps.logPart(
-                link, missing, heapBytes, established, replica.tree().heapBytes(), replica.snapshotBytes());
-        network.port().sendSnapshot(link, 0, source);
+        SnapshotSource source = catchUpSources.logPart(
+                connection, missing, heapBytes, established, replica.tree().heapBytes(), replica.snapshotBytes());
+        network.port().sendSnapshot(connection, 0, source);
     }
 
     @Override
-    public void unlink(long link, String why) {
-        network.unlink(link, why);
+    public void unlink(long connection, String reason) {
+        network.unlink(connection, reason);
     }
 
     @Override
-    public void catchUp(long link) {
-        network.catchUp(link);
+    public void catchUp(long connection) {
+        network.catchUp(connection);
     }
 
     // Effects on the disk.
@@ -225,13 +235,13 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
-    public void saveSnapshot(long link, long zxid) {
-        if (link == OWN_TREE) {
+    public void saveSnapshot(long connection, long zxid) {
+        if (connection == OWN_TREE) {
             storage.saveOwnTree(zxid);
-        } else if (link == NOTHING) {
+        } else if (connection == NOTHING) {
             storage.save(new ReceivedSnapshot(new Tree(new Random().nextLong()), new byte[0]), zxid);
         } else {
-            storage.save(network.takeSnapshot(link), zxid);
+            storage.save(network.takeSnapshot(connection), zxid);
         }
     }
 
@@ -242,8 +252,8 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
-    public void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs) {
-        wrongData.diverged(zxid, expectedDigest, digest, ofOurs, leads());
+    public void diverged(long zxid, long expectedDigest, long digest, boolean paddockLeader) {
+        wrongData.diverged(zxid, expectedDigest, digest, paddockLeader, leads());
     }
 
     private boolean leads() {

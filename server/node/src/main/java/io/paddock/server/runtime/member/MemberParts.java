@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 final class MemberParts {
 
     /** A system property that limits the zxids per epoch, to test zxid rollover without four billion writes. */
-    private static final String EPOCH_NUMBERS = "paddock.epochNumbers";
+    private static final String ZXIDS_PER_EPOCH_PROPERTY = "paddock.epochNumbers";
 
     private MemberParts() {}
 
@@ -52,7 +52,7 @@ final class MemberParts {
                 (long) tickMs * member.syncLimit(),
                 member.leaderSilenceMs(),
                 recentMax,
-                Long.getLong(EPOCH_NUMBERS, ZabOptions.COUNTER_MAX),
+                Long.getLong(ZXIDS_PER_EPOCH_PROPERTY, ZabOptions.COUNTER_MAX),
                 false,
                 member.syncAsksQuorum(),
                 member.followersCommit(),

@@ -25,15 +25,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Responds to operators' queries about this server's part in the ensemble. A query that needs the replica thread waits
- * for 2 s at most, and then returns a neutral value. Any thread may call this class.
+ * Responds to operators' queries about this server's role in the ensemble. A query that needs the replica thread waits for 2 s at most, and
+ * then returns a default value, such as null or an empty list. Any thread may call this class.
  */
 final class MemberQueries implements MemberView {
 
     private static final long TIMEOUT_MS = 2_000;
 
-    /** A scrape reads several gauges of the learners. They share one query. */
-    private static final long FOLLOWERSHIP_AGE_NANOS_MAX = 200_000_000;
+    /** How long the state of the learners is cached. One metrics scrape reads several gauges about learners, which then share one query. */
+    private static final long CACHE_NANOS_MAX = 200_000_000;
 
     private static final long UNKNOWN_LAG = -1;
 
@@ -69,7 +69,7 @@ final class MemberQueries implements MemberView {
 
     private Followership followership() {
         Cached last = cached;
-        if (last != null && System.nanoTime() - last.atNanos < FOLLOWERSHIP_AGE_NANOS_MAX) {
+        if (last != null && System.nanoTime() - last.atNanos < CACHE_NANOS_MAX) {
             return last.followership;
         }
         Followership now = query(EnsembleRole::followership, Followership.NONE);
@@ -178,7 +178,10 @@ final class MemberQueries implements MemberView {
         port.endLearner(learner, "closed by an operator");
     }
 
-    /** After the timeout the command is not executed, because the operator has already received a failure. */
+    /**
+     * Asks this observer to switch to the given observer master. The switch is skipped if the timeout has already passed, because the
+     * operator has then received a failure.
+     */
     @Override
     public boolean tryObserveThrough(long master) {
         CompletableFuture<Boolean> moved = new CompletableFuture<>();

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the disk operations of a replica in an ensemble, and posts their results to it. Each operation is ordered after all earlier
- * appends. Owned by the replica thread.
+ * Carries out the disk operations of a replica in an ensemble, and posts their results to the replica thread. Each operation is ordered
+ * after all earlier appends to the log. In this class, "history" means the server's snapshots and transaction logs. Owned by the replica
+ * thread.
  */
 final class MemberStorage {
 
@@ -57,7 +58,10 @@ final class MemberStorage {
         this.backlog = new DiskBacklogBudget(budget);
     }
 
-    /** Reads a leader's snapshot into the heap, or spools it to disk. */
+    /**
+     * Returns the reader for a leader's snapshot. It builds the tree in the heap, or spools the snapshot to a file if two trees would not
+     * fit.
+     */
     SnapshotIntake snapshotIntake() throws IOException {
         SnapshotIntake inHeap = diskSpace.limit(files.intake(), false);
         SnapshotIntake onDisk = diskSpace.limit(files.spoolingIntake(), true);
@@ -96,7 +100,7 @@ final class MemberStorage {
     }
 
     void afterStep(Replica replica) {
-        history.allowWaiting(backlog.bytesBeside(replica.tree(), clients.clientStateBytes()));
+        history.allowWaiting(backlog.budgetBytes(replica.tree(), clients.clientStateBytes()));
         if (replica.serves()) {
             snapshots.onApplied(replica.tree().lastZxid());
             snapshots.onAgreed();
@@ -105,7 +109,7 @@ final class MemberStorage {
 
     void append(Proposal proposal) {
         diskSpace.onAppended(proposal.bytes());
-        replicaThread.driver().append(proposal.toBeSent()); // It may wait for the disk long after it was applied.
+        replicaThread.driver().append(proposal.toBeSent()); // Queue the compact form: the write may be delayed.
     }
 
     void persistVoters(RecordedVoters voters) {

@@ -58,9 +58,9 @@ final class MembershipStore {
     }
 
     /**
-     * Records a change. While the server is serving, the log thread writes the file of proposed members, so that a stalled disk does
-     * not stop its heartbeats. The file is still on disk before the proposal, which reaches the log only at the end of the replica's
-     * step.
+     * Records a change of the current or the proposed members. While the server is serving, the log thread writes the file of proposed
+     * members, so that a stalled disk does not block the replica thread and its heartbeats. The file is still on disk before the reconfig
+     * transaction, because the replica thread passes that transaction to the log thread only later.
      */
     void remember(Configuration members, boolean serves, Executor logThread) {
         Ensemble nextCurrent = members.current().withHostsOf(current).withHostsOf(proposed);

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the quorum oracle from a file. The result is true only if the file begins with {@code 1}. Each change of the
- * result is logged.
+ * Reads the quorum oracle from a file. In an ensemble of two voters, the oracle decides whether this server may continue without the other.
+ * The result is true only if the file begins with {@code 1}. Each change of the result is logged.
  *
  * <p>Owned by the replica thread, which blocks on the file only while it has no quorum.
  */

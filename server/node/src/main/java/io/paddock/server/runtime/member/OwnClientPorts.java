@@ -48,7 +48,11 @@ final class OwnClientPorts {
         last = last.thenRunAsync(change, helper);
     }
 
-    /** @param inFile true if a key in the configuration file opens this port independently of the line */
+    /**
+     * Returns the function that maps a port's current address to its new address, or to null if the port must be closed.
+     *
+     * @param inFile true if a key in the configuration file opens this port independently of the line
+     */
     private static UnaryOperator<InetSocketAddress> next(
             Peer.ClientAddress before, Peer.ClientAddress now, boolean inFile) {
         if (now == null) {

@@ -27,10 +27,12 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Owns the {@link PeerPort}, and passes its events to the replica. They arrive between two steps and are posted for the next one.
- * Packets that were read together form one entry.
+ * Owns the {@link PeerPort}, which holds the connections to the other servers, and passes its events to the replica.
  *
- * <p>Owned by the replica thread, which drives that port.
+ * <p>The replica thread alternates between polling the port and running the replica. So an event is not delivered at once, but posted to
+ * that thread's mailbox for the next run. Packets that were read in the same poll are posted as one mailbox entry.
+ *
+ * <p>Owned by the replica thread, which also runs the port's I/O.
  */
 final class PeerNetwork implements PeerEvents {
 
@@ -41,14 +43,17 @@ final class PeerNetwork implements PeerEvents {
     private final OwnClientPorts clientPorts;
     private final PeerPort port;
 
-    /** The received snapshots by link, until they are saved. */
-    private final Map<Long, ReceivedSnapshot> received = new HashMap<>();
+    /** The received snapshots that are not saved yet, by connection id. */
+    private final Map<Long, ReceivedSnapshot> receivedSnapshots = new HashMap<>();
 
-    /** The open outgoing links. An abandoned connection attempt may still succeed, so there can be more than the link in use. */
-    private final Set<Long> dialledLinks = new HashSet<>();
+    /**
+     * The ids of the open outgoing connections. There can be more than one, because a connection attempt that the replica has abandoned may
+     * still succeed.
+     */
+    private final Set<Long> outgoingConnections = new HashSet<>();
 
     /** The packets of the current poll, and the events that followed them. */
-    private List<Runnable> burst = new ArrayList<>();
+    private List<Runnable> batch = new ArrayList<>();
 
     /** @param diskAccepts tests whether this server can store a transaction of the given size from its leader */
     PeerNetwork(ServerParts parts, MembershipStore members, RoleTimes times, IntPredicate diskAccepts)
@@ -81,13 +86,13 @@ final class PeerNetwork implements PeerEvents {
         return parts.config().ensemble().observers();
     }
 
-    /** Closes the link to the leader and returns false if the disk has no space for the transaction. */
-    private boolean admits(long link, QuorumPacket transaction) {
+    /** Returns true if the disk has space for the transaction. Otherwise closes the connection to the leader and returns false. */
+    private boolean admits(long connection, QuorumPacket transaction) {
         if (diskAccepts.test(transaction.data().length)) {
             return true;
         }
-        unlink(link, LearnerSpace.REASON);
-        replica().participation().onUnlinked(link, LearnerSpace.REASON);
+        unlink(connection, LearnerSpace.REASON);
+        replica().participation().onUnlinked(connection, LearnerSpace.REASON);
         return false;
     }
 
@@ -113,18 +118,18 @@ final class PeerNetwork implements PeerEvents {
         port.configure(members.current(), members.proposed());
     }
 
-    /** The caller takes ownership of the snapshot. */
-    ReceivedSnapshot takeSnapshot(long link) {
-        return received.remove(link);
+    /** Removes and returns the snapshot that arrived on this connection. The caller takes ownership of it. */
+    ReceivedSnapshot takeSnapshot(long connection) {
+        return receivedSnapshots.remove(connection);
     }
 
-    void unlink(long link, String why) {
-        discard(link);
-        port.unlink(link, why);
+    void unlink(long connection, String reason) {
+        discard(connection);
+        port.unlink(connection, reason);
     }
 
-    void catchUp(long link) {
-        port.catchUp(() -> post(() -> replica().participation().onCaughtUp(link)));
+    void catchUp(long connection) {
+        port.catchUp(() -> post(() -> replica().participation().onCaughtUp(connection)));
     }
 
     // Events of the port.
@@ -140,12 +145,12 @@ final class PeerNetwork implements PeerEvents {
     }
 
     @Override
-    public void onLinked(long link, long dialled) {
+    public void onLinked(long connection, long target) {
         post(() -> {
-            if (dialled != EnsembleRole.INBOUND) {
-                dialledLinks.add(link);
+            if (target != EnsembleRole.INBOUND) {
+                outgoingConnections.add(connection);
             }
-            replica().participation().onLinked(link, dialled);
+            replica().participation().onLinked(connection, target);
         });
     }
 
@@ -155,32 +160,32 @@ final class PeerNetwork implements PeerEvents {
     }
 
     @Override
-    public void onUnlinked(long link, String why) {
+    public void onUnlinked(long connection, String reason) {
         post(() -> {
-            discard(link);
-            replica().participation().onUnlinked(link, why);
+            discard(connection);
+            replica().participation().onUnlinked(connection, reason);
         });
     }
 
     @Override
-    public void onPartMoved(long link) {
-        post(() -> replica().participation().onPartMoved(link));
+    public void onPartMoved(long connection) {
+        post(() -> replica().participation().onPartMoved(connection));
     }
 
     @Override
-    public void onPacket(long link, QuorumPacket packet, ReceivedSnapshot snapshot) {
-        burst.add(() -> {
-            if (snapshot != null && !dialledLinks.contains(link)) {
-                snapshot.discard(); // The link was closed while the snapshot was in flight.
+    public void onPacket(long connection, QuorumPacket packet, ReceivedSnapshot snapshot) {
+        batch.add(() -> {
+            if (snapshot != null && !outgoingConnections.contains(connection)) {
+                snapshot.discard(); // The connection was closed during the transfer.
                 return;
             } else if (snapshot != null) {
-                received.put(link, snapshot);
+                receivedSnapshots.put(connection, snapshot);
             }
-            if (carriesTransaction(packet) && dialledLinks.contains(link) && !admits(link, packet)) {
+            if (carriesTransaction(packet) && outgoingConnections.contains(connection) && !admits(connection, packet)) {
                 return;
             }
             times.received(packet);
-            replica().onPacket(link, packet);
+            replica().onPacket(connection, packet);
         });
     }
 
@@ -190,29 +195,29 @@ final class PeerNetwork implements PeerEvents {
                 && (type == PacketType.PROPOSAL || type == PacketType.INFORM || type == PacketType.INFORM_AND_ACTIVATE);
     }
 
-    /** Posts all events of the burst as one mailbox entry. The next step processes all of them before more is read. */
+    /** Posts all events of the current poll as one mailbox entry. The replica processes all of them before the port reads more. */
     @Override
     public void onBurstEnd() {
-        if (!burst.isEmpty()) {
-            List<Runnable> events = burst;
-            burst = new ArrayList<>();
+        if (!batch.isEmpty()) {
+            List<Runnable> events = batch;
+            batch = new ArrayList<>();
             parts.replicaThread().post(() -> events.forEach(Runnable::run));
         }
     }
 
     /** Posts an event, in order after the packets that arrived before it. */
     private void post(Runnable event) {
-        if (burst.isEmpty()) {
+        if (batch.isEmpty()) {
             parts.replicaThread().post(event);
         } else {
-            burst.add(event);
+            batch.add(event);
         }
     }
 
-    /** Forgets a link that either side has closed, and discards its unsaved snapshot. */
-    private void discard(long link) {
-        dialledLinks.remove(link);
-        ReceivedSnapshot unsaved = received.remove(link);
+    /** Forgets a connection that either side has closed, and discards its unsaved snapshot. */
+    private void discard(long connection) {
+        outgoingConnections.remove(connection);
+        ReceivedSnapshot unsaved = receivedSnapshots.remove(connection);
         if (unsaved != null) {
             unsaved.discard();
         }

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the ZooKeeper messages that containers and test suites wait for before they connect. Each message is therefore
- * logged only once it is true. Owned by the thread that admits clients.
+ * Logs the ZooKeeper messages that containers and test suites wait for before they connect. Each message is logged only when the server
+ * really is ready. Owned by the thread that admits clients.
  */
 final class ReadyLines {
 
@@ -24,7 +24,7 @@ final class ReadyLines {
     }
 
     /** Logs that a standalone server accepts requests. */
-    void alone() {
+    void logStandalone() {
         logPrepProcessorStarted(STANDALONE_ID);
         logAuditStatus();
     }

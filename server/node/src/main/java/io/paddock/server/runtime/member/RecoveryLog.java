@@ -11,7 +11,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs what operators still have to do after a recovery. Owned by the replica thread, except for {@link #secondEnsembleServers}. */
+/**
+ * Logs the progress of a disaster recovery, and what operators still have to do. In such a recovery, an operator runs {@code paddock
+ * recover} to restart an ensemble that has lost its quorum for good. Servers that took no part in the recovery may form a second ensemble
+ * with different data.
+ *
+ * <p>Owned by the replica thread, except for {@link #secondEnsembleServers}.
+ */
 final class RecoveryLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryLog.class);
@@ -26,7 +32,7 @@ final class RecoveryLog {
     private final Supplier<DisasterRecovery> recovery;
     private volatile List<OtherHistories.Server> others = List.of();
 
-    /** Whether the recovery had ended at the last step; null before the first step. */
+    /** Whether the recovery was complete at the last call of {@link #afterStep}; null before the first call. */
     private Boolean hadEnded;
 
     RecoveryLog(Configuration configuration, Supplier<DisasterRecovery> recovery) {

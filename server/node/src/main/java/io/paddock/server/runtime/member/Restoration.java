@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces all data of a running server with a snapshot. Clients are disconnected, and can resume the sessions that the snapshot
- * contains. The previous data stays in a folder. A restore that is reported as failed has changed nothing.
+ * Replaces all data of a running server with a snapshot. Clients are disconnected, and can resume the sessions that the snapshot contains.
+ * The previous data is saved in a separate folder. A restore that is reported as failed has changed nothing.
  */
 public abstract class Restoration {
 
@@ -28,7 +28,7 @@ public abstract class Restoration {
     }
 
     /** Called on the replica thread. Completes {@code done} with the tree's last zxid when the tree is on disk. */
-    abstract void install(Tree given, CompletableFuture<Long> done);
+    abstract void install(Tree restoredTree, CompletableFuture<Long> done);
 
     /**
      * Starts the restore on a new thread. The future yields the snapshot's last zxid, or fails with an exception whose message gives
@@ -46,8 +46,8 @@ public abstract class Restoration {
 
     private void read(Path snapshot, CompletableFuture<Long> done) {
         try {
-            Tree given = parts.database().read(snapshot);
-            parts.replicaThread().post(() -> install(given, done));
+            Tree restoredTree = parts.database().read(snapshot);
+            parts.replicaThread().post(() -> install(restoredTree, done));
         } catch (IOException | RuntimeException unusable) {
             done.completeExceptionally(unusable);
         } finally {
@@ -58,9 +58,11 @@ public abstract class Restoration {
     private static void remove(Path snapshot) {
         try {
             BusyFiles.deleteIfExists(snapshot);
-        } catch (IOException kept) {
+        } catch (IOException failure) {
             LOG.warn(
-                    "Cannot delete the uploaded snapshot {}: {}. Delete the file by hand", snapshot, kept.getMessage());
+                    "Cannot delete the uploaded snapshot {}: {}. Delete the file by hand",
+                    snapshot,
+                    failure.getMessage());
         }
     }
 }

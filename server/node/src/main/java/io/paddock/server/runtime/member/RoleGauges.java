@@ -47,7 +47,8 @@ final class RoleGauges {
 
     /**
      * @param sid this server's id
-     * @param followership called on any thread, only while this server leads or is an observer master
+     * @param followership supplies the state of the connected learners; called on any thread, only while this server leads or is an
+     *     observer master
      * @param lag supplies this server's lag; called on any thread, only while this server follows or observes
      */
     RoleGauges(
@@ -118,7 +119,7 @@ final class RoleGauges {
         return sids.stream().map(String::valueOf).collect(Collectors.toSet());
     }
 
-    /** Returns the lag of each follower that serves. Other learners do not report their progress. */
+    /** Returns the lag of each follower that is serving clients. Other learners do not report their progress. */
     private static Map<String, Long> lags(Followership now) {
         Map<String, Long> lags = new TreeMap<>();
         for (Followership.Standing learner : now.learners()) {

@@ -13,27 +13,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each role change, why this server is not serving, and how the other servers' configurations differ from its own (hazard H36).
- * Owned by the replica thread, except for {@link #reason}.
+ * Logs each role change, why this server is not serving, and how the other servers' configurations differ from its own (hazard H36). In
+ * this class, an obstacle is a message that explains why no leader can be elected. Owned by the replica thread, except for {@link #reason}.
  */
 final class RoleLog {
 
-    /** The tools recognize a Paddock server without a quorum by its reason, so there must be a reason from the start. */
+    /**
+     * The reason that is reported until a more specific reason is known. It must not be empty, because the command-line tools use the
+     * reason to recognize a Paddock server that has no quorum.
+     */
     private static final String FIRST_REASON = "It is looking for a quorum";
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleLog.class);
 
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** An unobstructed election finishes within this time. */
+    /** A normal election finishes within this time, so obstacles are logged only after it. */
     private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The prefix of the election's messages about an empty server. Any advice follows in parentheses. */
+    /** The prefix of the election's messages about a server without data. Any advice follows in parentheses. */
     private static final String NO_DATA = "this server has no data";
 
     private final long sid;
     private final FastElection election;
     private final List<String> quarantineFolders;
-    private final BooleanSupplier withholdsHistory;
+    private final BooleanSupplier hasShortenedLog;
     private final Supplier<List<String>> recoveryObstacles;
     private final FlapDetector flaps = new FlapDetector();
     private List<String> differences = List.of();
@@ -53,11 +56,11 @@ final class RoleLog {
             long sid,
             FastElection election,
             List<String> quarantineFolders,
-            BooleanSupplier withholdsHistory,
+            BooleanSupplier hasShortenedLog,
             Supplier<List<String>> recoveryObstacles,
             long nowNanos) {
         this.recoveryObstacles = recoveryObstacles;
-        this.withholdsHistory = withholdsHistory;
+        this.hasShortenedLog = hasShortenedLog;
         this.quarantineFolders = quarantineFolders;
         this.sid = sid;
         this.election = election;
@@ -101,7 +104,7 @@ final class RoleLog {
         } else if (to instanceof Looking looking && looking.failed()) {
             failure = looking;
         }
-        if (to instanceof Looking looking && flaps.toBeTold(nowNanos)) {
+        if (to instanceof Looking looking && flaps.isWarningDue(nowNanos)) {
             LOG.warn(
                     "This server repeatedly loses its leader right after joining; last reason: {}. If the leader logs that server {} opened a second connection, two servers have the id {} in their myid: correct one of them. Role changes are not logged while this continues.",
                     looking.why(),
@@ -134,8 +137,11 @@ final class RoleLog {
         }
     }
 
-    /** Updates the reason, and warns of obstacles. Called at the end of each step in which this server is not serving. */
-    void look(EnsembleRole role, long nowNanos) {
+    /**
+     * Updates the reason why this server is not serving, and logs the obstacles. The replica thread calls this repeatedly while the server
+     * is not serving.
+     */
+    void updateReason(EnsembleRole role, long nowNanos) {
         if (!differences.equals(election.complaints())) {
             differences = election.complaints();
             differences.forEach(
@@ -146,9 +152,9 @@ final class RoleLog {
         }
         checkedNanos = nowNanos;
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - sinceNanos);
-        String ofRecovery = String.join("; ", recoveryObstacles.get());
-        String ofElection = role instanceof Looking ? obstacles(ofRecovery.isEmpty()) : "";
-        String obstacles = ofRecovery + (ofRecovery.isEmpty() || ofElection.isEmpty() ? "" : "; ") + ofElection;
+        String recoveryText = String.join("; ", recoveryObstacles.get());
+        String electionText = role instanceof Looking ? obstacles(recoveryText.isEmpty()) : "";
+        String obstacles = recoveryText + (recoveryText.isEmpty() || electionText.isEmpty() ? "" : "; ") + electionText;
         reason = "It has had no leader for " + seconds + " s and is " + role
                 + (obstacles.isEmpty() ? "" : ": " + obstacles);
         if (nowNanos - sinceNanos > WARN_AFTER_NANOS && !obstacles.isEmpty() && !obstacles.equals(loggedObstacles)) {
@@ -158,8 +164,10 @@ final class RoleLog {
     }
 
     /**
-     * The election also treats data from before a recovery as no data. {@code mayBeEmpty} is false if that misleading obstacle must be
-     * omitted.
+     * Returns the last failure and the election's obstacles as one text.
+     *
+     * @param mayBeEmpty false to omit the obstacle that this server has no data. That obstacle is misleading during a disaster recovery,
+     *     because the election treats data from before the recovery as no data
      */
     private String obstacles(boolean mayBeEmpty) {
         String others = String.join(
@@ -172,11 +180,11 @@ final class RoleLog {
     }
 
     /**
-     * The election cannot distinguish a quarantine or a shortened log from an empty disk. Its advice for an empty disk would abandon
-     * the data.
+     * Corrects the obstacle that this server has no data. The election also reports that obstacle if corrupt data was moved to a quarantine
+     * folder, or if the log has lost fsynced transactions. An operator who followed the advice for an empty disk would then lose that data.
      */
     private String withQuarantine(String obstacle) {
-        if (withholdsHistory.getAsBoolean() && obstacle.startsWith(NO_DATA)) {
+        if (hasShortenedLog.getAsBoolean() && obstacle.startsWith(NO_DATA)) {
             return "this server's log lacks fsynced transactions, so it waits for a leader or for all voters"
                     + " (see docs/runbooks/corrupt-data.md)";
         } else if (quarantineFolders.isEmpty() || !obstacle.startsWith(NO_DATA)) {

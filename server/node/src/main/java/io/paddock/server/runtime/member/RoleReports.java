@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports a server's role to operators, through its {@link Mode}, log lines and metrics. Also reports how a leader change affected the
- * client connections. Owned by the replica thread.
+ * client connections.
+ *
+ * <p>A step is one iteration of the replica thread's loop. During a leader change, a server may keep its client connections open and serve
+ * them again under the new leader. That interval is called a hold (see {@link HoldResult}). Owned by the replica thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // If the client port has closed, there is nothing to report.
 final class RoleReports {
@@ -41,7 +44,7 @@ final class RoleReports {
     /** Whether the server has joined a quorum in this step. */
     private boolean joined;
 
-    /** Null unless held connections were resumed in this step. */
+    /** The result of a hold that finished in this step with its connections still open; otherwise null. */
     private HoldResult resumed;
 
     /** Read by any thread. */
@@ -74,7 +77,10 @@ final class RoleReports {
         return roleLog.reason();
     }
 
-    /** A server that joins a quorum shows its new mode only after the step, when it accepts sessions. */
+    /**
+     * Records a role change. A server that joins a quorum reports its new mode only after the step, because it accepts sessions only from
+     * then on.
+     */
     void onTransition(EnsembleRole from, EnsembleRole to) {
         gauges.became(to);
         journal.onTransition(to);
@@ -82,16 +88,16 @@ final class RoleReports {
         roleLog.became(from, to, System.nanoTime());
         if (from.serves()) {
             joined &= to.serves();
-            show(joined ? Mode.NOT_SERVING : modeOf(to));
+            setMode(joined ? Mode.NOT_SERVING : modeOf(to));
         } else {
             joined = to.serves();
         }
     }
 
-    /** Call after {@link ServingPeriods#onTransition}, which may have ended a read-only period because the tree is about to change. */
+    /** Call after {@link ServingPeriods#onTransition}, which may have stopped read-only mode because the tree is about to change. */
     void afterTransition() {
         if (mode == Mode.READ_ONLY && !periods.isReadOnly()) {
-            show(Mode.NOT_SERVING);
+            setMode(Mode.NOT_SERVING);
         }
     }
 
@@ -102,22 +108,22 @@ final class RoleReports {
             resumed = null;
         }
         if (!role.serves()) {
-            roleLog.look(role, System.nanoTime());
+            roleLog.updateReason(role, System.nanoTime());
             if (periods.isReadOnly() && mode != Mode.READ_ONLY) {
                 LOG.warn("No quorum: entering read-only mode. Read-only clients may see stale data");
             }
-            show(periods.isReadOnly() ? Mode.READ_ONLY : Mode.NOT_SERVING);
+            setMode(periods.isReadOnly() ? Mode.READ_ONLY : Mode.NOT_SERVING);
         }
         if (!joined) {
             return false;
         }
         joined = false;
-        show(modeOf(role));
+        setMode(modeOf(role));
         readyLines.member(mode, times.electionMs());
         return true;
     }
 
-    private void show(Mode next) {
+    private void setMode(Mode next) {
         if (mode != next) {
             mode = next;
             listeners.forEach(Runnable::run);
@@ -153,7 +159,10 @@ final class RoleReports {
         }
     }
 
-    /** Call after the step in which the hold ended, so that the connections closed by that step do not count. */
+    /**
+     * Logs how many connections survived a leader change. Call after the step in which the hold finished, so that the connections closed by
+     * that step do not count.
+     */
     private void logResumed(HoldResult result) {
         clients.port()
                 .ask(SessionShard::sessionCount)
@@ -165,7 +174,7 @@ final class RoleReports {
                         result.writesForwarded()));
     }
 
-    /** Call before the term ends. */
+    /** Logs and counts the client connections that a leader change is about to close. Call before they are closed. */
     private void onClosingAll(CloseReason reason) {
         clients.port()
                 .ask(shard -> {

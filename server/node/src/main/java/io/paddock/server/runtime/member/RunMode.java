@@ -73,7 +73,7 @@ public interface RunMode {
     /** Stops the threads. Call after {@link #leave}. */
     void stop();
 
-    /** Returns the replica's mode, regardless of whether the client port is open. Any thread may call this. */
+    /** Returns this server's mode, such as leader or follower, regardless of whether the client port is open. Any thread may call this. */
     Mode mode();
 
     /** Returns why this server is not serving, or an empty string. Any thread may call this. */

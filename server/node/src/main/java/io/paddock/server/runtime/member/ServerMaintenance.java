@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link MaintenanceTask} on the calling thread, for an operator's command or before a stop. Any thread may call it. */
+/**
+ * Transfers the leadership and closes client connections gradually, for an operator's command or before a stop. Each operation is a
+ * {@link MaintenanceTask}, which runs on the calling thread. Any thread may call this class.
+ */
 public final class ServerMaintenance implements Maintenance {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerMaintenance.class);
@@ -31,7 +34,7 @@ public final class ServerMaintenance implements Maintenance {
     private final ClientService clients;
     private final RunMode runMode;
 
-    /** The commands whose hand-over is in progress. Accessed only by the replica thread. */
+    /** The commands whose leadership transfer is in progress. Accessed only by the replica thread. */
     private final List<Command> handingOver = new ArrayList<>();
 
     /** Call before the replica thread starts. */
@@ -50,9 +53,10 @@ public final class ServerMaintenance implements Maintenance {
     public void beforeStop() throws InterruptedException {
         Mode mode = runMode.mode();
         boolean inQuorum = mode == Mode.LEADER || mode == Mode.FOLLOWER || mode == Mode.OBSERVER;
-        boolean keeps = config.ensemble() != null && config.ensemble().keepConnections();
+        boolean keepsConnections =
+                config.ensemble() != null && config.ensemble().keepConnections();
         try {
-            new Command().run(task -> task.stop(inQuorum, mode == Mode.LEADER, keeps, nowMs()));
+            new Command().run(task -> task.stop(inQuorum, mode == Mode.LEADER, keepsConnections, nowMs()));
         } catch (MaintenanceFailure failure) {
             LOG.warn(failure.getMessage());
         }

@@ -13,9 +13,9 @@ import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 
 /**
- * The components that a server has in every run mode.
+ * The components that standalone servers and ensemble members have in common.
  *
- * @param peerLoop the result of {@link RunMode#peerLoop}
+ * @param peerLoop the event loop for the connections to other servers; null on a standalone server
  * @param onFailure called after a fatal error
  */
 public record ServerParts(

@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Restores a snapshot on the only member of an ensemble. The member stops leading, replaces its history as a follower does with
- * a leader's snapshot, and elects itself again. That removes the old transaction logs, so a server that joins later with old data
- * cannot be sent a diff that skips the restore.
+ * Restores a snapshot on the only member of an ensemble. The member stops leading, replaces its files in the same way as a follower that
+ * receives a snapshot from its leader, and elects itself again. That removes the old transaction logs, so a server that joins later with
+ * old data cannot be sent a diff that skips the restore.
  *
  * <p>Owned by the replica thread.
  */
@@ -20,7 +20,7 @@ final class SoleMemberRestoration extends Restoration {
 
     private final Supplier<Ensemble> members;
 
-    /** Reports the restore that is being written; null if there is none. */
+    /** Logs the success of the restore in progress, and completes its future; null if no restore is in progress. */
     private Runnable report;
 
     SoleMemberRestoration(ServerParts parts, Supplier<Ensemble> members) {
@@ -39,25 +39,28 @@ final class SoleMemberRestoration extends Restoration {
     }
 
     @Override
-    void install(Tree given, CompletableFuture<Long> done) {
+    void install(Tree restoredTree, CompletableFuture<Long> done) {
         Replica replica = parts.replicaThread().replica();
         if (!replica.participation().isSoleLeader()) {
             done.completeExceptionally(
                     new IllegalStateException("an election or a reconfiguration is in progress. Try again"));
             return;
         }
-        Path kept;
+        Path savedFolder;
         try {
             // The replica thread waits for the disk, so that no write is acknowledged after this copy.
-            kept = parts.database().keep(replica.captureCommitted());
-        } catch (IOException unwritten) {
-            done.completeExceptionally(unwritten);
+            savedFolder = parts.database().keep(replica.captureCommitted());
+        } catch (IOException writeFailure) {
+            done.completeExceptionally(writeFailure);
             return;
         }
-        long zxid = given.lastZxid();
-        replica.restore(given);
+        long zxid = restoredTree.lastZxid();
+        replica.restore(restoredTree);
         report = () -> {
-            LOG.info("Restored the snapshot with last zxid {}. The previous data is in {}", Zxid.toHex(zxid), kept);
+            LOG.info(
+                    "Restored the snapshot with last zxid {}. The previous data is in {}",
+                    Zxid.toHex(zxid),
+                    savedFolder);
             done.complete(zxid);
         };
     }

@@ -4,20 +4,21 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
 
 /**
- * How long ago this server was last known to have every committed write. The replica thread updates it, and any thread reads it.
+ * Measures how stale this server's data is: how long ago the server was last known to have every committed write. The replica thread
+ * updates the value, and any thread reads it.
  *
- * <p>A count of transactions cannot measure that, because the leader's announcements wait in the same queue as the writes. But a
- * leader confirms each response to a PING, and that confirmation arrives after all earlier commits. So no clocks are compared, and an
- * idle ensemble shows no lag.
+ * <p>Counting missing transactions cannot measure that, because the leader's commit messages wait in the same queue as the writes. Instead,
+ * a Paddock leader confirms each PING response of this server. The confirmation arrives after all earlier commits, so the server has every
+ * write that was committed before it sent that response. This needs no comparison of clocks, and an idle ensemble shows no lag.
  */
 final class Staleness {
 
-    private volatile long currentAtMs;
+    private volatile long upToDateAtMs;
     private boolean wasServing;
 
-    /** @param dataAgeMs the age of the newest write on disk, which is all that a server knows after its start */
+    /** @param dataAgeMs the age of the newest write on disk; this is the initial staleness */
     Staleness(long nowMs, long dataAgeMs) {
-        currentAtMs = nowMs - Math.max(0, dataAgeMs);
+        upToDateAtMs = nowMs - Math.max(0, dataAgeMs);
     }
 
     void afterStep(EnsembleRole role, long nowMs) {
@@ -25,14 +26,14 @@ final class Staleness {
             // A ZooKeeper leader sends no confirmations, so being connected has to count as up to date.
             boolean getsConfirmations = wasServing && role instanceof InSync && role.leadership() != null;
             long knownMs = getsConfirmations ? role.confirmation().beforeMs() : nowMs;
-            if (knownMs > currentAtMs) {
-                currentAtMs = knownMs;
+            if (knownMs > upToDateAtMs) {
+                upToDateAtMs = knownMs;
             }
         }
         wasServing = role.serves();
     }
 
     long ms(long nowMs) {
-        return Math.max(0, nowMs - currentAtMs);
+        return Math.max(0, nowMs - upToDateAtMs);
     }
 }

@@ -36,9 +36,10 @@ final class Standalone implements RunMode {
         this.restoration = new StandaloneRestoration(parts, this::restoredReplica);
     }
 
-    private Replica restoredReplica(Tree given) {
-        WriteResults results = new WriteResults(HeapBudget.SHARES.writeResultBytes(), given.lastZxid());
-        return newReplica(given, RunMode.beginning(parts.machine().clock(), given.newestTimeMs(), results));
+    private Replica restoredReplica(Tree restoredTree) {
+        WriteResults results = new WriteResults(HeapBudget.SHARES.writeResultBytes(), restoredTree.lastZxid());
+        return newReplica(
+                restoredTree, RunMode.beginning(parts.machine().clock(), restoredTree.newestTimeMs(), results));
     }
 
     private void append(Proposal proposal) {
@@ -75,7 +76,7 @@ final class Standalone implements RunMode {
 
     @Override
     public void onListening(int clientPort, long startMs) {
-        new ReadyLines(parts.config()).alone();
+        new ReadyLines(parts.config()).logStandalone();
         LOG.info("Serving on port {}: {}, {} ms after the start", clientPort, loaded, startMs);
     }
 

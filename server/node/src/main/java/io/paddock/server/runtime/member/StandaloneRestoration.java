@@ -23,43 +23,44 @@ final class StandaloneRestoration extends Restoration {
     }
 
     @Override
-    void install(Tree given, CompletableFuture<Long> done) {
+    void install(Tree restoredTree, CompletableFuture<Long> done) {
         parts.database().snapshotSchedule().onAgreementLost();
         parts.clients().periods().abort();
-        replace(given, done);
+        replace(restoredTree, done);
     }
 
     /**
      * Runs on the replica thread, and blocks it until the files are written, so that no client is served and the old tree cannot
      * change. All proposals are committed first, so that the saved copy contains every acknowledged write.
      */
-    private void replace(Tree given, CompletableFuture<Long> done) {
-        Replica former = replicaThread.replica();
-        if (former.hasNews()) {
-            replicaThread.driver().runExclusive(former::applyCommitted);
+    private void replace(Tree restoredTree, CompletableFuture<Long> done) {
+        Replica previous = replicaThread.replica();
+        if (previous.hasNews()) {
+            replicaThread.driver().runExclusive(previous::applyCommitted);
         }
-        if (former.outstanding() > 0) {
-            replicaThread.post(() -> replace(given, done));
+        if (previous.outstanding() > 0) {
+            replicaThread.post(() -> replace(restoredTree, done));
             return;
         }
-        long zxid = given.lastZxid();
-        former.prepareRestore(given);
+        long zxid = restoredTree.lastZxid();
+        previous.prepareRestore(restoredTree);
         parts.database().changes().begin();
         try {
             replicaThread.driver().flushAppends();
-            Path kept = parts.database().replace(former.tree(), given).join();
+            Path savedFolder =
+                    parts.database().replace(previous.tree(), restoredTree).join();
             LOG.info(
                     "Restored the snapshot with last zxid {}; continuing at zxid {}. The previous data is in {}",
                     Zxid.toHex(zxid),
-                    Zxid.toHex(given.lastZxid()),
-                    kept);
-            Replica restored = replicas.apply(given);
+                    Zxid.toHex(restoredTree.lastZxid()),
+                    savedFolder);
+            Replica restored = replicas.apply(restoredTree);
             replicaThread.driver().drive(restored);
             serve(restored);
             done.complete(zxid);
-        } catch (CompletionException unwritten) {
-            serve(former);
-            done.completeExceptionally(unwritten.getCause());
+        } catch (CompletionException writeFailure) {
+            serve(previous);
+            done.completeExceptionally(writeFailure.getCause());
         } finally {
             parts.database().changes().end();
         }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports that this server's data belongs to another ensemble, or has diverged from its own ensemble's history. Stops the server if it
- * must not continue with that data.
+ * Reports that this server's data belongs to another ensemble, or differs from the data of the other servers in its ensemble. Stops the
+ * server if it must not continue with that data.
  *
  * <p>Owned by the replica thread.
  */
@@ -58,8 +58,8 @@ final class WrongData {
                     finding);
             return;
         }
-        // On the leader, a mismatch means that it predicted the digest wrongly. Its data is no worse than the other
-        // servers' data.
+        // On the leader, a mismatch means that it predicted the digest wrongly. The leader's data is as good as the
+        // data of the other servers, so it is not marked as untrusted.
         String next =
                 leads ? "This server is the leader: restart it, and report this bug." : history.distrust(zxid, finding);
         onFailure.failed(

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the {@link BackupStatus} as metrics. A separate thread reads the file, so that a hanging disk cannot block a scrape.
- * Thread-safe.
+ * Reports the age and the number of backups as metrics. A separate thread reads them from the {@link BackupStatus} file, so that a hanging
+ * disk cannot block a scrape. Thread-safe.
  */
 final class BackupGauges {
 
@@ -37,7 +37,7 @@ final class BackupGauges {
             new DefaultThreadFactory("paddock-backup-status", true),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /** Written by the reader. */
+    /** The result of the last read. Written by the reader thread. */
     private volatile BackupStatus latest;
 
     /** Guarded by this. At most one read is in flight. */

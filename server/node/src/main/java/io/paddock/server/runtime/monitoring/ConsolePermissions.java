@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Authorizes the console's users by the tree's ACLs. Thread-safe.
+ * Authorizes the users of the web console by the ACLs in the tree. Thread-safe.
  *
  * @param superDigest {@code user:hash} of the super user, or null
  */
@@ -31,7 +31,7 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
         } else if (verdict.identities().contains(Identities.SUPER)) {
             return Password.CORRECT;
         }
-        // A password outside ASCII has several hashes.
+        // A password with non-ASCII characters has several hashes, one for each encoding.
         Set<String> own = verdict.identities().stream().map(AuthId::id).collect(Collectors.toSet());
         String first = verdict.identities().get(0).id();
         String user = first.substring(0, first.indexOf(':') + 1);
@@ -42,7 +42,8 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
                                 .map(Acl::id))
                 .filter(identity -> DIGEST.equals(identity.scheme()))
                 .map(AuthId::id);
-        // A tool that copies a masked ACL writes the hash "x", which no password has.
+        // Ignore the hash "x", which matches no password. It appears when a tool has copied an ACL whose hashes were
+        // masked.
         Set<Boolean> matches = Stream.concat(Stream.of(superDigest), inAcls)
                 .filter(id -> id != null && (own.contains(id) || (id.startsWith(user) && !id.equals(user + "x"))))
                 .map(own::contains)

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns if the memory budget does not fit into the memory that the process may use. The kernel would then kill the server before any limit of its
- * own applies. {@code deploy/container/jvm.sh} sizes the JVM by the same figures.
+ * Warns if the memory budget does not fit into the memory that the process may use. The kernel would then kill the server before the
+ * server's own limits take effect. {@code deploy/container/jvm.sh} sizes the JVM by the same figures.
  */
 public final class ContainerMemory {
 
@@ -18,13 +18,16 @@ public final class ContainerMemory {
 
     private static final long MB = 1 << 20;
 
-    /** Classes, compiled code and thread stacks. The collector's tables add 1/16 of the heap. */
+    /** The JVM's memory for classes, compiled code and thread stacks. The garbage collector's tables add 1/16 of the heap. */
     private static final long JVM_BYTES = 128 * MB;
 
     private static final long DIRECT_BYTES_MIN = 64 * MB;
     private static final long HEAP_BYTES_MIN = 32 * MB;
 
-    /** The check loads the JDK's management classes. By this time a small server has started, and a large one has not yet filled its heap. */
+    /**
+     * The check is delayed, because loading the JDK's management classes would slow the start. After this delay, a small server has
+     * started, and a large server has not yet filled its heap.
+     */
     private static final long DELAY_MS = 1_000;
 
     private ContainerMemory() {}
@@ -44,7 +47,7 @@ public final class ContainerMemory {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
             check(
                     JvmMemory.budget(1),
-                    system.getTotalMemorySize()); // The cgroup's limit if there is one, in version 1 or 2.
+                    system.getTotalMemorySize()); // This is the cgroup limit (v1 or v2), if there is one.
         }
     }
 
@@ -63,7 +66,7 @@ public final class ContainerMemory {
                 advice(budget.heapBytes(), memoryBytes));
     }
 
-    /** Keeps the heap if it can, because the heap decides how large the tree may be. */
+    /** Returns advice on the JVM options. Prefers less direct memory to a smaller heap, because the heap limits the size of the tree. */
     private static String advice(long heapBytes, long memoryBytes) {
         long leftBytes = memoryBytes - withoutDirect(heapBytes);
         if (leftBytes >= Math.max(DIRECT_BYTES_MIN, heapBytes / 8)) {

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs four-letter commands on a separate thread, which may wait for the threads that own the data. Reports and
- * connection lists each have another thread, and a command that needs no other thread runs on the caller's. So a health
- * check does not wait for the list of all watches.
+ * Runs four-letter commands on background threads, because a command may have to wait for the threads that own the data. There are three
+ * threads: one for long reports, one for connection lists, and one for all other commands. So a health check does not wait behind a listing
+ * of all watches. A command that needs no data from another thread runs on the calling thread.
  */
 final class FourLetterExecutor implements WordPort {
 
@@ -32,16 +32,16 @@ final class FourLetterExecutor implements WordPort {
     /** The queue limit of each thread. Above it, the connection is closed without a response. */
     private static final int QUEUED_COMMANDS_MAX = 1_000;
 
-    private final FourLetterWords words;
+    private final FourLetterWords commands;
     private final ServerPolicy policy;
     private final AdminService adminService;
     private final ExecutorService otherCommands = thread("paddock-admin");
     private final ExecutorService connections = thread("paddock-admin-connections");
     private final ExecutorService reports = thread("paddock-admin-reports");
 
-    FourLetterExecutor(ServerPolicy policy, FourLetterWords words, AdminService adminService) {
+    FourLetterExecutor(ServerPolicy policy, FourLetterWords commands, AdminService adminService) {
         this.policy = policy;
-        this.words = words;
+        this.commands = commands;
         this.adminService = adminService;
     }
 
@@ -62,9 +62,9 @@ final class FourLetterExecutor implements WordPort {
 
     @Override
     public int argumentBytes(int code) {
-        Word word = Word.of(code);
-        // A command outside the whitelist is refused without its argument.
-        return word == null || words.isAnsweredAtOnce(word) ? 0 : word.argumentBytes();
+        Word command = Word.of(code);
+        // A command outside the whitelist is refused at once, without waiting for its argument.
+        return command == null || commands.isAnsweredAtOnce(command) ? 0 : command.argumentBytes();
     }
 
     @Override
@@ -72,16 +72,16 @@ final class FourLetterExecutor implements WordPort {
         if (code == Word.TELNET_INTERRUPT) {
             return emptyResponse();
         }
-        Word word = Word.of(code);
-        if (word == null) {
+        Word command = Word.of(code);
+        if (command == null) {
             return null;
         }
         long argument = argumentBytes.length == Long.BYTES
                 ? ByteBuffer.wrap(argumentBytes).getLong()
-                : words.traceMask().get();
+                : commands.traceMask().get();
         try {
-            return CompletableFuture.supplyAsync(() -> words.inPieces(word, argument), executorOf(word))
-                    .whenComplete((text, failure) -> report(word, failure));
+            return CompletableFuture.supplyAsync(() -> commands.inPieces(command, argument), executorOf(command))
+                    .whenComplete((text, failure) -> report(command, failure));
         } catch (RejectedExecutionException full) {
             return emptyResponse();
         }
@@ -90,39 +90,39 @@ final class FourLetterExecutor implements WordPort {
     /** Applies the access policy. The only identity of a four-letter command is the client's address. */
     @Override
     public CompletionStage<Iterator<String>> answer(int code, byte[] argumentBytes, InetSocketAddress client) {
-        Word word = Word.of(code);
-        if (word == Word.MNTR && policy.hidesNamesFrom(client)) {
+        Word command = Word.of(code);
+        if (command == Word.MNTR && policy.hidesNamesFrom(client)) {
             return answer(code, argumentBytes)
                     .thenApply(whole -> List.of(whole.next().replaceAll("(?md)^.*_per_namespace.*\n", ""))
                             .iterator());
         }
-        boolean listsPaths =
-                (word == Word.DUMP || word == Word.WCHC || word == Word.WCHP) && !words.isAnsweredAtOnce(word);
+        boolean listsPaths = (command == Word.DUMP || command == Word.WCHC || command == Word.WCHP)
+                && !commands.isAnsweredAtOnce(command);
         if (listsPaths && !policy.allows(Action.LIST_PATHS, ServerPolicy.identitiesOf(client), false)) {
             String refusal =
-                    word.text() + " is not executed because the access policy does not let this address read /.\n";
+                    command.text() + " is not executed because the access policy does not let this address read /.\n";
             return CompletableFuture.completedFuture(List.of(refusal).iterator());
         }
         return answer(code, argumentBytes);
     }
 
-    private Executor executorOf(Word word) {
-        if (words.isAnsweredAtOnce(word)) {
+    private Executor executorOf(Word command) {
+        if (commands.isAnsweredAtOnce(command)) {
             return Runnable::run;
         }
-        if (word == Word.CONS || word == Word.STAT) {
+        if (command == Word.CONS || command == Word.STAT) {
             return connections;
         }
-        return word.isReport() ? reports : otherCommands;
+        return command.isReport() ? reports : otherCommands;
     }
 
     private static CompletionStage<Iterator<String>> emptyResponse() {
         return CompletableFuture.completedFuture(List.of("").iterator());
     }
 
-    private static void report(Word word, Throwable failure) {
+    private static void report(Word command, Throwable failure) {
         if (failure != null) {
-            LOG.warn("Four-letter command {} failed: {}", word.text(), failure.toString());
+            LOG.warn("Four-letter command {} failed: {}", command.text(), failure.toString());
         }
     }
 

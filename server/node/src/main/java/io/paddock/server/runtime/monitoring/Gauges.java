@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The gauges of a running server. */
+/** Registers the gauges of a running server. */
 final class Gauges {
 
     private static final Logger LOG = LoggerFactory.getLogger(Gauges.class);
@@ -105,7 +105,7 @@ final class Gauges {
         });
     }
 
-    /** None of these gauges waits for another thread. */
+    /** Registers the gauges for heap and disk space. None of them waits for another thread. */
     private static void registerSpace(ServerParts server) {
         Metrics metrics = server.metrics();
         Supplier<SpaceUsage> tree = server.replicaThread()::space;
@@ -143,7 +143,7 @@ final class Gauges {
         return value ? 1 : 0;
     }
 
-    /** Omits a file system of unknown size, which would otherwise look full. */
+    /** Returns the value for the data volume and the log volume. Omits a file system of unknown size, which would otherwise look full. */
     private static Map<String, Long> byVolume(DiskUsage usage, ToLongFunction<DiskUsage.Volume> value) {
         Map<String, Long> values = new TreeMap<>();
         Map.of("data", usage.data(), "log", usage.log()).forEach((key, volume) -> {

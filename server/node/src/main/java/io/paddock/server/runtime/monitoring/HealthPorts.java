@@ -16,7 +16,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens and closes the ports of {@code metricsPort} and the Prometheus provider. Used by the thread that starts or stops the server. */
+/**
+ * Opens and closes the HTTP ports for metrics and health checks: {@code metricsPort} and the ports of the Prometheus provider. Used by the
+ * thread that starts or stops the server.
+ */
 public final class HealthPorts {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthPorts.class);
@@ -48,12 +51,15 @@ public final class HealthPorts {
         return browsers;
     }
 
-    /** Replaces the configured members with the current members, as host names that browsers may use. */
+    /**
+     * Sets the supplier of the ensemble's current members. Browsers may address this server by the members' host names. Until this call,
+     * the configured members are used.
+     */
     void followMembers(Supplier<Ensemble> current) {
         members = current;
     }
 
-    /** Call before the data loads, so that probes can tell a slow start from a dead process. */
+    /** Opens {@code metricsPort}. Call before the data loads, so that probes can tell a slow start from a dead process. */
     public void openMetricsPort() throws IOException {
         if (config.hasMetricsPort()) {
             open(
@@ -66,7 +72,10 @@ public final class HealthPorts {
         }
     }
 
-    /** Call after the data has loaded: existing probes may rely on that order. {@code https} is null without an HTTPS port. */
+    /**
+     * Opens the ports of the Prometheus provider. Call after the data has loaded, because existing probes may assume that an open port
+     * means that the data is loaded. {@code https} is null without an HTTPS port.
+     */
     public void openProviderPorts(Https https) throws IOException {
         String failure = "Cannot boot MetricsProvider " + config.provider().className();
         String hostKey = "metricsProvider.httpHost";

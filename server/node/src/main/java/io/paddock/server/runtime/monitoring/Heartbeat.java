@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Detects stalled threads without waiting for them. A timer sends the pings, so the first probe of a server already sees how long it
- * has been stalled. Thread-safe.
+ * Detects stalled threads without waiting for them. Once a second, a timer sends the threads a ping, which is a trivial task. So even the
+ * first health check can report how long a stall has lasted. Thread-safe.
  */
 final class Heartbeat {
 
@@ -31,15 +31,15 @@ final class Heartbeat {
     }
 
     void start() {
-        var unused = timer.scheduleWithFixedDelay(this::beat, 1, 1, SECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::sendPing, 1, 1, SECONDS);
     }
 
     void stop() {
         timer.shutdown();
     }
 
-    /** Sends a ping, unless the last one is unanswered. */
-    private synchronized void beat() {
+    /** Sends a ping, unless the previous ping is still pending. */
+    private synchronized void sendPing() {
         long nowMs = clockMs.getAsLong();
         if (!isWaiting()) {
             last = ping.get();
@@ -47,7 +47,7 @@ final class Heartbeat {
         }
     }
 
-    /** Returns how long the last ping has been unanswered, or 0. */
+    /** Returns how long the last ping has been pending, or 0 if it has completed. */
     synchronized long stalledSeconds() {
         return isWaiting() ? MILLISECONDS.toSeconds(clockMs.getAsLong() - sentMs) : 0;
     }

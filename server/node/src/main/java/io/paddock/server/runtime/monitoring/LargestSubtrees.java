@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the largest subtrees in a capture of the tree, on a thread that exists only for that walk. Callers share a recent result.
- * Thread-safe.
+ * Finds the largest subtrees by walking a capture (a copy-on-write image) of the tree. Each walk runs on a new thread. Callers share a
+ * recent result. Thread-safe.
  */
 public final class LargestSubtrees {
 
@@ -35,7 +35,10 @@ public final class LargestSubtrees {
         this.memory = memory;
     }
 
-    /** Does not block. The list is empty if the server is not serving, or if the tree has changed too fast. A server that has stopped returns no result. */
+    /**
+     * Returns the largest subtrees, without blocking. The list is empty if the server is not serving, or if the tree changed so fast that
+     * the capture exceeded its memory limit. If the server has stopped, the future never completes.
+     */
     synchronized CompletableFuture<List<Subtree>> find() {
         long nowNanos = System.nanoTime();
         long bytesNow = replicaThread.space().treeBytes();

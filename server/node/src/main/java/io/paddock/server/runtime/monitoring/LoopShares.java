@@ -19,8 +19,8 @@ final class LoopShares {
 
     synchronized double busiest() {
         if (shares == null) {
-            // Created lazily, because a loop's thread starts with its first task, and this would slow down the server's
-            // start.
+            // Created lazily, because a loop's thread starts with its first task, and starting all of them early would
+            // slow down the server's start.
             ThreadMXBean threads = ManagementFactory.getThreadMXBean();
             shares = state.loopThreads().stream()
                     .map(id ->

@@ -128,7 +128,7 @@ public final class Monitoring {
         this.backups = new BackupGauges(config.storage().dataDir(), metrics);
     }
 
-    /** Connects a console user as an in-process client. */
+    /** Connects a user of the web console as an in-process client. */
     private Consumer<byte[]> connectConsole(
             InetSocketAddress from, List<AuthId> identities, InProcessConnector.FrameReceiver receiver) {
         return clients.port().connect(from, identities, receiver::onFrame, receiver::onEnd)::send;

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Detects pauses of the whole process with a thread that sleeps for a fixed time and measures how late it wakes (operations, section
  * 2.3). The usual cause is garbage collection; another is an overloaded or suspended machine.
  *
- * <p>That thread owns the counters. The thread that assembles the server calls {@link #start} and {@link #stop}.
+ * <p>Only the sleeping thread updates the counters. The thread that assembles the server calls {@link #start} and {@link #stop}.
  */
 final class PauseMonitor implements Runnable {
 

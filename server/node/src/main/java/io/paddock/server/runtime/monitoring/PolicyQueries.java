@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Queries the event loops and the replica for the {@code access} command. Any thread that may block can use it. */
+/**
+ * Queries the event loops and the replica for the {@code access} admin command, which reports the effects of the access policy. Any thread
+ * that may block can use it.
+ */
 record PolicyQueries(ServerState state) implements PolicySource {
     @Override
     public List<PolicyGuard.Report> reports() {

@@ -77,10 +77,10 @@ public final class ReplicaReports implements ReplicaListener {
 
     @Override
     public void recordTooLong(long sessionId, OpCode record, int bytesMax) {
-        String what = record == OpCode.CLOSE_SESSION ? "the paths of its ephemerals" : "its transaction";
+        String subject = record == OpCode.CLOSE_SESSION ? "the paths of its ephemerals" : "its transaction";
         longRecords.warn(
                 LOG,
-                "A request of session 0x" + Long.toHexString(sessionId) + " is refused: " + what
+                "A request of session 0x" + Long.toHexString(sessionId) + " is refused: " + subject
                         + " would take more than " + bytesMax
                         + " bytes of a log record (jute.maxbuffer + jute.maxbuffer.extrasize). Send a smaller request, or raise"
                         + " these limits on all servers");
@@ -122,7 +122,7 @@ public final class ReplicaReports implements ReplicaListener {
         audit.ephemeralDeleted(sessionId, path);
     }
 
-    /** Called after a step has released the tree lock, and before its responses are sent. */
+    /** Called after the replica thread has applied commits and released the tree lock, and before the responses are sent. */
     public void afterStep(Tree tree) {
         audit.write();
         counters.add(Metric.TTL_NODE_DELETED_COUNT, tree.takeTtlDeletions());

@@ -27,14 +27,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Gives the AdminServer access to all of the server's data, on behalf of authorized users. It treats the sender of an HTTP request as
- * the client ports would. Thread-safe.
+ * Gives the AdminServer access to all of the server's data, on behalf of authorized users. The sender of an HTTP request must meet the same
+ * authentication requirements as a client on the client ports. Thread-safe.
  */
 final class ServerDataAccess implements DataAccess {
 
     private static final String IP = "ip";
 
-    /** The identities are empty unless the sender is allowed. */
+    /** The result of authenticating a sender. The identities are empty unless the sender is allowed. */
     private record Result(AccessResult judgement, List<AuthId> identities) {}
 
     private final ServerConfig config;
@@ -62,7 +62,10 @@ final class ServerDataAccess implements DataAccess {
         this.restoration = restoration;
     }
 
-    /** The result is null if the provider cannot decide now. A sender that lacks a required certificate never reaches a provider. */
+    /**
+     * Authenticates the sender with a custom provider, if the scheme has one. The result is null if the provider cannot decide now. The
+     * provider is not called if the sender lacks a required certificate.
+     */
     @Override
     public CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender) {
         if (!access.providers().has(scheme)) {
@@ -85,14 +88,17 @@ final class ServerDataAccess implements DataAccess {
         return identify(scheme, credential, sender).judgement();
     }
 
-    /** A certificate identifies a client only at a TLS port that the client can reach, and that asks for certificates and trusts this one. */
+    /**
+     * Returns the identities that the sender's certificate would get on a client port. The list is empty unless the sender can reach a TLS
+     * client port, and that port requests certificates and trusts this certificate.
+     */
     @Override
     public List<AuthId> certificateIdentities(Sender sender) {
-        boolean counts = tls != null
+        boolean isTrusted = tls != null
                 && config.tls().clients().clientCertificate() != TlsSettings.ClientCertificate.NONE
                 && (reaches(sender, clients.secureAddress()) || (unified && reaches(sender, clients.address())))
                 && hasClientCertificate(sender, addressOf(sender));
-        return counts
+        return isTrusted
                 ? certificateAuthenticator.with(List.of(), sender.certificates().get(0))
                 : List.of();
     }
@@ -109,15 +115,17 @@ final class ServerDataAccess implements DataAccess {
     }
 
     /**
-     * Requires all permissions on the root. The root of an empty tree has an open ACL, but the server may still hold the ensemble's
-     * session journal. So without the ensemble's tree, only a caller that passes every ACL is allowed. Waits for the replica.
+     * Allows a caller that has all permissions on the root znode. Blocks until the replica thread has returned the root's ACL.
+     *
+     * <p>A server that does not have the ensemble's data yet has an empty tree, whose root has an open ACL. That server may still hold
+     * sensitive data, such as the session journal. So it allows only a caller that passes every ACL check, such as a super user.
      */
     static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> identities, boolean isConsole) {
         List<Acl> root = state.replica(replica ->
                 replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
         if (root == null) {
             return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, identities)
-                    ? judgeByPolicy(state, identities, isConsole)
+                    ? checkPolicy(state, identities, isConsole)
                     : AccessResult.ACL_UNKNOWN;
         }
         for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
@@ -125,16 +133,19 @@ final class ServerDataAccess implements DataAccess {
                 return AccessResult.NOT_AUTHORIZED;
             }
         }
-        return judgeByPolicy(state, identities, isConsole);
+        return checkPolicy(state, identities, isConsole);
     }
 
-    private static AccessResult judgeByPolicy(ServerState state, List<AuthId> identities, boolean isConsole) {
+    private static AccessResult checkPolicy(ServerState state, List<AuthId> identities, boolean isConsole) {
         return state.policy().allows(Action.OPERATE, identities, isConsole)
                 ? AccessResult.ALLOWED
                 : AccessResult.NOT_GRANTED;
     }
 
-    /** The client's address always counts as an identity, as it does for the equivalent four-letter command. */
+    /**
+     * Checks whether the sender may list znode paths. The sender's address always counts as an identity, as it does for the equivalent
+     * four-letter command.
+     */
     @Override
     public AccessResult judgeListing(String scheme, byte[] credential, Sender sender) {
 
@@ -208,7 +219,10 @@ final class ServerDataAccess implements DataAccess {
                 || identities.stream().map(AuthId::scheme).anyMatch(required::contains);
     }
 
-    /** The AdminServer's handshake uses the quorum trust store, which may trust other CAs than the client port does. */
+    /**
+     * Returns true if the sender has a certificate that the client port would trust. The AdminServer's handshake does not prove that,
+     * because it uses the quorum trust store, which may have different CAs.
+     */
     private boolean hasClientCertificate(Sender sender, String address) {
         if (sender.certificates().isEmpty()) {
             return false;
@@ -221,7 +235,10 @@ final class ServerDataAccess implements DataAccess {
                 : supplier.equals(config.admin().tls().supplierClass()); // A supplied context hides its trust manager.
     }
 
-    /** Uses the ports that are open now, because a reconfiguration can change them. */
+    /**
+     * Returns true if the sender would need a certificate to connect as a client. Considers the ports that are open now, because a
+     * reconfiguration can change them.
+     */
     private boolean needsCertificate(Sender sender) {
         InetSocketAddress plain = clients.address();
         // While a port is being opened or moved, the stricter rule applies.
@@ -231,7 +248,7 @@ final class ServerDataAccess implements DataAccess {
                 && config.tls().clients().clientCertificate() == TlsSettings.ClientCertificate.NEED;
     }
 
-    /** The port is null if it is not open. */
+    /** Returns true if the sender could connect to this client port. The port is null if it is not open. */
     private static boolean reaches(Sender sender, InetSocketAddress port) {
         return port != null
                 && (port.getAddress().isAnyLocalAddress()

@@ -21,7 +21,10 @@ public final class ServerHealth implements HealthSource {
 
     private static final long STALL_SECONDS_UNREADY = 10;
 
-    /** Far longer than any overload, because a restart makes an overload worse. */
+    /**
+     * After a stall of this length, the liveness check fails. It is far longer than any stall from overload, because a restart would make
+     * an overload worse.
+     */
     private static final long STALL_SECONDS_DEAD = 60;
 
     private record Running(ClientService clients, RunMode runMode, Heartbeat heartbeat) {}
@@ -29,8 +32,9 @@ public final class ServerHealth implements HealthSource {
     private final MetricsConfig config;
     private final Metrics metrics;
 
-    // The thread that starts or stops the server writes these fields. Only failed is written by the thread that fails.
-    /** Null while the data loads, and once the server's threads are ending. */
+    // The thread that starts or stops the server writes these fields. Only the field "failed" is set by the thread that
+    // hits a fatal error.
+    /** Null while the data loads, and once the server's threads are stopping. */
     private volatile Running running;
 
     private volatile boolean stopping;
@@ -101,8 +105,9 @@ public final class ServerHealth implements HealthSource {
         }
         Mode mode = now.runMode().mode();
         if (now.clients().periods().isWritable()) {
-            // A leader change affects all servers at once. If they all reported not ready, a load balancer might cut
-            // the connections that they are holding open. The term ends if no leader is elected in time.
+            // Report ready during a leader change, while the client connections stay open. A leader change affects all
+            // servers at once, and if they all reported not ready, a load balancer might cut those connections. If no
+            // leader is elected in time, the server closes the connections and becomes not ready.
             return new Status(true, "ready: " + (mode == Mode.NOT_SERVING ? "leader change" : mode.text()));
         } else if (mode == Mode.READ_ONLY) {
             return new Status(allowReadOnly, "read-only: no quorum; only read-only clients can connect");
@@ -116,7 +121,10 @@ public final class ServerHealth implements HealthSource {
         return new Status(false, "not serving: this " + mode.text() + " server accepts no sessions");
     }
 
-    /** Returns null unless the server has failed, or has been stalled for that long. */
+    /**
+     * Returns the failure status if the server has failed, or has been stalled for at least {@code stallSecondsMax}. Otherwise returns
+     * null.
+     */
     private Status failure(Running now, long stallSecondsMax) {
         if (failed) {
             return new Status(false, "failed: the server had a fatal error; see its log");

@@ -52,13 +52,16 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements the operators' view of a running server. Each query runs on the thread that owns the data. Thread-safe. */
+/**
+ * Implements the operators' view of a running server. Each query runs on the thread that owns the data: the replica thread, or the client
+ * event loops, each of which keeps its connections in a {@link SessionShard}. Thread-safe.
+ */
 final class ServerState implements ServerView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerState.class);
     private static final long QUERY_MS_MAX = 4_000;
 
-    /** The interest ops that {@code cons} shows for a socket that waits for requests. */
+    /** The NIO interest ops that {@code cons} shows for a socket that waits for requests. */
     private static final int INTEREST_READ = 1;
 
     private final ServerParts server;
@@ -138,9 +141,9 @@ final class ServerState implements ServerView {
                 return new HashMap<>();
             }
             long wallOffsetMs = wallOffsetMs(leader);
-            Map<Long, Long> ofLeader = leader.sessions().deadlinesOf(ids);
-            ofLeader.replaceAll((id, deadlineMs) -> deadlineMs + wallOffsetMs);
-            return ofLeader;
+            Map<Long, Long> leaderDeadlines = leader.sessions().deadlinesOf(ids);
+            leaderDeadlines.replaceAll((id, deadlineMs) -> deadlineMs + wallOffsetMs);
+            return leaderDeadlines;
         });
         return views.stream().map(view -> withDeadline(view, deadlines)).toList();
     }
@@ -349,9 +352,9 @@ final class ServerState implements ServerView {
     }
 
     /** The number of a session's paths, and some of those paths. */
-    private record SessionPaths(int count, Collection<Path> some) {
+    private record SessionPaths(int count, Collection<Path> sample) {
         List<String> texts() {
-            return some.stream().map(Path::toString).toList();
+            return sample.stream().map(Path::toString).toList();
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Collects session information for operators from the journal, the replica and the event loops. Thread-safe. */
+/** Collects session information for operators from the session journal, the replica and the event loops. Thread-safe. */
 record SessionQueries(ServerParts server, ServerState state) implements SessionSource {
 
     /** The fields that an event loop copies from a connection. The calling thread does the rest of the work. */
@@ -44,8 +44,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
     public Excerpt excerpt(Set<Long> sessions) {
         long receivedMs = server.machine().clock().wallMs();
         Mode mode = state.mode();
-        // Query the live state before the journal, so that the excerpt contains the end of a session that closes in
-        // between.
+        // Query the live state before the journal, so that a session that closes in between appears in the journal
+        // excerpt as closed.
         Map<Long, Ephemerals> open = state.replica(replica -> open(replica, sessions));
         state.shards(shard -> sessions.stream()
                         .filter(id -> shard.connectionOf(id) != null)
@@ -62,7 +62,7 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                 open));
     }
 
-    /** Returns the open global sessions among these. Local sessions are not in the tree. */
+    /** Returns the ephemerals of each given session that is open and global. Local sessions are not in the tree. */
     private static Map<Long, Ephemerals> open(Replica replica, Set<Long> sessions) {
         Tree tree = replica.tree();
         int pathsMax = sessions.size() == 1 ? SessionJournal.PATHS_MAX : 0;

@@ -20,23 +20,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that the tree nears its limit, and that this leader refuses requests for lack of space. A line that names the largest subtrees
- * is written once they have been computed. docs/operations/troubleshooting.md quotes the lines. Owned by the replica thread.
+ * Logs a warning when the tree nears its size limit, and when this server, as the leader, refuses a request for lack of space. A warning
+ * that names the largest subtrees is delayed until they have been computed. docs/operations/troubleshooting.md quotes the lines. Owned by
+ * the replica thread.
  */
 public final class SpaceLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceLog.class);
 
-    private static final double CLEAR_SHARE = 0.7;
+    private static final double ALL_CLEAR_FRACTION = 0.7;
     private static final int SUBTREES_MAX = 5;
     private static final long REMINDER_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    /** A path can be as long as a request. */
+    /** Paths are truncated to this length in the log, because a path can be as long as a request. */
     private static final int PATH_CHARS_MAX = 300;
 
     /**
-     * A leader announces its limit a moment after this server begins to serve. If no announcement arrives within this time, the leader
-     * has no limit.
+     * A Paddock leader announces the ensemble's limit on the tree size shortly after this server begins to serve. If no announcement
+     * arrives within this time, the leader enforces no limit.
      */
     private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -46,10 +47,13 @@ public final class SpaceLog {
     private final LogLimiter refusals =
             new LogLimiter(60, " Refused %s more since the last such message.", SpaceRefusal.Limit.values().length);
 
-    /** The last tick at which this server did not serve, or knew its leader's limit. A whole leader change can fall between two ticks. */
+    /**
+     * The time since which this server has been serving without knowing its leader's limit. Each tick resets it if the server is not
+     * serving. A tick also resets it if the server knows the limit, because a whole leader change can fall between two ticks.
+     */
     private long unannouncedSinceNanos;
 
-    /** The usage in the last warning; null if there was none, or if it has cleared. */
+    /** The usage in the last warning; null if there was no warning, or if the tree has had enough space since. */
     private SpaceUsage warned;
 
     private long warnedNanos;
@@ -80,7 +84,7 @@ public final class SpaceLog {
         return log;
     }
 
-    /** Does not wait for a leader: the operator who starts a server should see this line at once. */
+    /** Warns if the loaded tree is already above its limit. Does not wait for a leader, so that the operator sees the warning at once. */
     public void onLoaded(SpaceUsage loaded, long heapBytes) {
         if (loaded.treeBytes() > loaded.treeLimitBytes()) {
             LOG.warn("The tree is above its limit at start: it uses " + treeUsage(loaded) + ", with a heap of "
@@ -105,7 +109,7 @@ public final class SpaceLog {
             warnedNanos = nowNanos;
             warnWithSubtrees("The tree is running out of space: it uses " + treeUsage(now) + ". " + consequence(now)
                     + " " + remedy(now));
-        } else if (share < CLEAR_SHARE && warned != null) {
+        } else if (share < ALL_CLEAR_FRACTION && warned != null) {
             warned = null;
             LOG.info("The tree has enough space again: it uses {}.", treeUsage(now));
         }
@@ -203,8 +207,8 @@ public final class SpaceLog {
     }
 
     /**
-     * Quotes and escapes a path, because clients choose paths. A path must not end the quotation, start a line or reverse the
-     * direction of the text.
+     * Quotes and escapes a path, because clients choose paths. A path must not be able to close the quotes, start a new log line or reverse
+     * the direction of the text.
      */
     private static String quoted(Path path) {
         String text = path.toString();

@@ -10,12 +10,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Builds the lists of all watches for operators. The lists in flight together use at most a third of the heap. Thread-safe. */
+/**
+ * Builds the lists of all watches for operators. The total size of the lists that are still being sent is limited to a third of the heap.
+ * Thread-safe.
+ */
 final class WatchLists {
 
     private final long bytesMax;
     private final Supplier<List<DataWatches>> captures;
-    private final AtomicLong lentBytes = new AtomicLong();
+    private final AtomicLong bytesInUse = new AtomicLong();
 
     WatchLists(long bytesMax, Supplier<List<DataWatches>> captures) {
         this.bytesMax = bytesMax;
@@ -28,7 +31,7 @@ final class WatchLists {
      */
     synchronized <K, V> BudgetedMap<K, V> lend(Function<WatchList, Map<K, V>> view) {
         List<DataWatches> tables = captures.get();
-        long othersBytes = lentBytes.get();
+        long othersBytes = bytesInUse.get();
         WatchList list = WatchList.tryMake(tables, bytesMax - othersBytes);
         if (list == null) {
             throw new ReportTooLong("The list of all watches would take more than " + (bytesMax >> 20)
@@ -39,7 +42,7 @@ final class WatchLists {
         }
         Map<K, V> shown = view.apply(list);
         long bytes = list.heapBytes();
-        lentBytes.addAndGet(bytes);
-        return new BudgetedMap<>(shown, () -> lentBytes.addAndGet(-bytes));
+        bytesInUse.addAndGet(bytes);
+        return new BudgetedMap<>(shown, () -> bytesInUse.addAndGet(-bytes));
     }
 }

@@ -19,8 +19,8 @@ public final class CleanStop {
         if (!Boolean.getBoolean(PROPERTY)) {
             return;
         }
-        // The JDK has no other API for signals. The compiler warns about a direct use, and that warning cannot be
-        // suppressed.
+        // The JDK's only API for signals is sun.misc.Signal. It is called by reflection, because the compiler warns
+        // about a direct use, and that warning cannot be suppressed.
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");

@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Prints the values of a {@code zoo.cfg} that the scripts need, as {@link ScriptValues}. The file arrives on standard input,
- * because Java 17 cannot open a name that the caller's locale cannot encode.
+ * Prints the values of a {@code zoo.cfg} that the scripts need, as {@link ScriptValues}. The file arrives on standard input, because Java
+ * 17 cannot open a file whose name the caller's locale cannot encode.
  *
- * <p>The server's parser splits the file, but nothing is validated or resolved: {@code stop} and {@code status} must work with
+ * <p>The file is parsed as the server would parse it, but nothing is validated or resolved: {@code stop} and {@code status} must work with
  * a file that the server would refuse.
  */
 public final class ConfigQuery {
@@ -38,7 +38,7 @@ public final class ConfigQuery {
     private final String myid;
     private final boolean ssl;
 
-    /** Also reads the {@code myid} file and the dynamic configuration file that the text names. */
+    /** Parses the text of a {@code zoo.cfg}. Also reads the {@code myid} file and the dynamic configuration file that the text names. */
     public ConfigQuery(String text) {
         entries = parse(text);
         port = value(Keys.CLIENT_PORT);
@@ -109,8 +109,8 @@ public final class ConfigQuery {
     }
 
     /**
-     * The server reads the file as ISO 8859-1, but ZooKeeper's script copies the bytes of {@code dataDir} into the path of the PID
-     * file. Service units refer to that path, so a value that is valid UTF-8 is decoded as UTF-8.
+     * Decodes the value again as UTF-8, if it is valid UTF-8. The server reads the file as ISO 8859-1, but ZooKeeper's script copies the
+     * bytes of {@code dataDir} into the path of the PID file. That path must stay the same, because systemd units refer to it.
      */
     private static String asUtf8(String value) {
         String decoded = new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);

@@ -18,8 +18,8 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Copies the errors of a start into a file, which {@code zkServer.sh start} prints if the server exits. A Logback filter sees
- * each error whatever appenders and patterns the operator has configured. Any thread may log.
+ * Copies the errors that are logged during startup into a file, which {@code zkServer.sh start} prints if the server exits. This class is a
+ * Logback filter, so it sees each error regardless of the appenders and patterns that the operator has configured. Any thread may log.
  */
 public final class StartErrors extends TurboFilter {
 
@@ -68,7 +68,7 @@ public final class StartErrors extends TurboFilter {
         try {
             Files.write(file, (line + "\n").getBytes(Charset.defaultCharset()), StandardOpenOption.APPEND);
         } catch (IOException removed) {
-            finish(); // The script no longer waits.
+            finish(); // The script has removed the file, because it has stopped waiting.
         }
     }
 }

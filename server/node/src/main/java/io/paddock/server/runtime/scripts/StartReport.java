@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells {@code zkServer.sh start} that the server has started. The first line of the report is the client port. The second
- * line is the URL of the console, and is empty if the server has none.
+ * Writes the file that notifies {@code zkServer.sh start} that the server has started. The first line of the report is the client port. The
+ * second line is the URL of the web console, and is empty if the server has none.
  */
 public final class StartReport {
 

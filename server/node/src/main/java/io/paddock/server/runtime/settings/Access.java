@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The configured authentication and authorization of clients.
  *
+ * @param logins authenticates clients with SASL
  * @param failures the number of failed authentications
  * @param missingSchemes the schemes that are enforced but unavailable, so that no client could ever send a request
  */
@@ -36,8 +37,8 @@ public record Access(
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
 
     /**
-     * Logs each mistake in the authentication setup. A mistake never causes a client to be admitted. The caller must stop the
-     * {@link #providers}.
+     * Sets up authentication, and logs each mistake in its configuration. A mistake never causes a client to be admitted. The caller must
+     * stop the {@link #providers}.
      */
     public static Access of(AccessConfig config, SaslConfig sasl) {
         AuthOptions options = config.options();
@@ -55,7 +56,8 @@ public record Access(
         ClientSaslService logins =
                 missingSchemes.contains("sasl") ? ClientSaslService.NONE : ClientSaslService.open(sasl, options);
         if (providers.anyMissing()) {
-            // ZooKeeper would start if one of those providers has the scheme.
+            // A configured provider class is missing, and it might have supplied these schemes. ZooKeeper would start
+            // in that case, so only log an error.
             for (String scheme : missingSchemes) {
                 LOG.error(
                         "Authentication scheme {} is not available, so clients that use it are rejected. Install its provider,"
@@ -67,7 +69,8 @@ public record Access(
         LongAdder failures = new LongAdder();
         return new Access(
                 new AccessRules(options, providers.schemes()),
-                new Packets(packets, failures, options.enforcedSchemes(), new LogLimiter(), new LogLimiter()),
+                new PacketAuthenticator(
+                        packets, failures, options.enforcedSchemes(), new LogLimiter(), new LogLimiter()),
                 passwords,
                 logins,
                 providers,
@@ -76,7 +79,7 @@ public record Access(
     }
 
     /** Adapts the {@code auth} package to the interface that the {@code session} package uses. */
-    private record Packets(
+    private record PacketAuthenticator(
             AuthPackets packets,
             LongAdder failures,
             List<String> enforced,
@@ -108,8 +111,8 @@ public record Access(
 
         @Override
         public boolean maySendRequests(List<AuthId> identities) {
-            boolean may = packets.satisfiesEnforcement(identities);
-            if (!may) {
+            boolean allowed = packets.satisfiesEnforcement(identities);
+            if (!allowed) {
                 unauthenticated.warn(
                         LOG,
                         "Client authentication scheme(s) "
@@ -121,12 +124,12 @@ public record Access(
                                 + ", closing session. Client "
                                 + address(identities) + " must authenticate before its first request");
             }
-            return may;
+            return allowed;
         }
 
         private static String address(List<AuthId> identities) {
             return identities.stream()
-                    .filter(who -> who.scheme().equals("ip"))
+                    .filter(identity -> identity.scheme().equals("ip"))
                     .map(AuthId::id)
                     .findFirst()
                     .orElse("without an address");

@@ -17,16 +17,19 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last usable content of the access policy's file. One thread calls {@link #refresh}, and any thread may read the state. */
+/**
+ * Loads and reloads the access policy from {@code accessPolicyFile}, and keeps the last valid policy. The policy grants identities access
+ * to subtrees, in addition to the ACL checks. One thread calls {@link #refresh}, and any thread may read the state.
+ */
 public final class PolicyFile {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyFile.class);
 
-    /** About 15,000 grants. */
+    /** The maximum file size, which is enough for about 15,000 grants. */
     private static final int BYTES_MAX = 1 << 20;
 
     /**
-     * @param changedMs when the fingerprint last changed
-     * @param modeChangedMs when the mode or the audited identities last changed
+     * @param changedMs when the policy's fingerprint (a hash of its content) last changed
+     * @param modeChangedMs when the mode (audit or enforce) or the set of audited identities last changed
      * @param error why the file cannot be used now, or null
      */
     record State(Policy policy, long changedMs, long modeChangedMs, String error) {}
@@ -45,7 +48,7 @@ public final class PolicyFile {
         use(read(file, schemes));
     }
 
-    /** Throws {@link InvalidPolicy} with the file, line and cause. Comments may have any encoding. */
+    /** Reads and parses the file. Throws {@link InvalidPolicy} with the file, line and cause. Comments in the file may have any encoding. */
     public static Policy read(Path file, AccessRules schemes) {
         String problem;
         try {
@@ -58,7 +61,7 @@ public final class PolicyFile {
         throw new InvalidPolicy("Cannot load the access policy " + file + " (accessPolicyFile): " + problem);
     }
 
-    /** Throws {@link InvalidPolicy} if the file is missing or too large. */
+    /** Returns the file's text. Throws {@link InvalidPolicy} if the file is missing or too large. */
     public static String text(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new InvalidPolicy("it is missing, or is not a file that this user can read");
@@ -77,8 +80,8 @@ public final class PolicyFile {
     }
 
     /**
-     * Loads a changed file once it is unchanged between two calls. Keeps trying after a failure, because a chmod does not show as a
-     * change.
+     * Reloads the file after a change. Waits until two calls in a row see the same file attributes, because a write may still be in
+     * progress. Keeps trying after a failure, because a chmod that makes the file readable does not show as a change.
      */
     void refresh() {
         List<FileState> before = seen;

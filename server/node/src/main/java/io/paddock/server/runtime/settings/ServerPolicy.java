@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The access policy of a running server: reloads the file, gives each event loop its guard, and counts and logs refusals. Without a
- * file it allows everything and starts no thread. Thread-safe.
+ * The access policy of a running server, which restricts the networks and subtrees that clients may use. This class reloads the policy
+ * file, and counts and logs refusals. It gives each event loop a guard ({@link PolicyGuard}), which checks that loop's requests. Without a
+ * file, it allows everything and starts no thread. Thread-safe.
  */
 public final class ServerPolicy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerPolicy.class);
@@ -43,7 +44,7 @@ public final class ServerPolicy implements AutoCloseable {
     private static final int LOGGED_CHARS_MAX = 500;
 
     private final AccessConfig config;
-    /** Null without a policy, like the next two fields. */
+    /** This field and the next two are null without a policy. */
     private final PolicyFile file;
 
     private final ScheduledExecutorService reloads;
@@ -57,8 +58,8 @@ public final class ServerPolicy implements AutoCloseable {
     private final LongAdder connections = new LongAdder();
     private final LogLimiter warnings = new LogLimiter(10, "", 32);
     /**
-     * The time of the last warning. In audit mode every request may be reported, so a repeated refusal must not take the limiter's
-     * lock. Written by any event loop.
+     * The time of the last warning. In audit mode, the policy reports violations without refusing them, so every request may be reported.
+     * This field lets a repeated report skip the lock of {@link #warnings}. Written by any event loop.
      */
     private volatile long warnedNanos = System.nanoTime() - REPEAT_NANOS;
 
@@ -102,7 +103,7 @@ public final class ServerPolicy implements AutoCloseable {
         return new PolicyGuard(this::policy, new AuthPackets(config.options()), guardBytes, this::onRefused);
     }
 
-    /** Returns the same guard for all shards of an event loop, or null without a policy. */
+    /** Returns the guard of an event loop, which is the same instance on every call, or null without a policy. */
     public PolicyGuard guardOf(Object loop) {
         return file == null ? null : byLoop.computeIfAbsent(loop, first -> newGuard());
     }
@@ -111,7 +112,7 @@ public final class ServerPolicy implements AutoCloseable {
         return List.of(new AuthId("ip", client.getAddress().getHostAddress().split("%", -1)[0]));
     }
 
-    /** Checks the list of networks. The address is null if the client has already left. */
+    /** Returns true if the policy allows connections from this address. The address is null if the client has already disconnected. */
     public boolean admits(InetSocketAddress client) {
         if (file == null || client == null || policy().admits(identitiesOf(client))) {
             return true;

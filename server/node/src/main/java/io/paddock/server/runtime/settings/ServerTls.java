@@ -30,12 +30,12 @@ public final class ServerTls implements AutoCloseable {
     /** Checks that a certificate belongs to a member of the ensemble; null without TLS between servers. */
     private final MemberCertificates members;
 
-    private final LiveTls operators;
-    private final LiveTls scrapers;
+    private final LiveTls adminServer;
+    private final LiveTls metricsHttps;
     /** Null if this server does not use TLS. */
     private final Renewal renewal;
 
-    /** Reads the stores that the configuration names. */
+    /** Reads the key stores and trust stores that the configuration names. */
     public ServerTls(ServerConfig config, Metrics metrics) {
         this.config = config;
         List<LiveTls> all = new ArrayList<>();
@@ -51,17 +51,17 @@ public final class ServerTls implements AutoCloseable {
         if (servers != null) {
             all.add(servers);
         }
-        operators = !config.admin().httpEnabled() || config.admin().tls() == null
+        adminServer = !config.admin().httpEnabled() || config.admin().tls() == null
                 ? null
                 : LiveTls.forOperators(config.admin().tls());
-        if (operators != null) {
-            all.add(operators);
+        if (adminServer != null) {
+            all.add(adminServer);
         }
-        scrapers = config.metrics().https() == null
+        metricsHttps = config.metrics().https() == null
                 ? null
                 : LiveTls.forScrapers(config.metrics().https().tls());
-        if (scrapers != null) {
-            all.add(scrapers);
+        if (metricsHttps != null) {
+            all.add(metricsHttps);
         }
         renewal = all.isEmpty() ? null : Renewal.of(all);
         if (all.stream().anyMatch(tls -> tls.daysLeft() != null)) {
@@ -87,22 +87,27 @@ public final class ServerTls implements AutoCloseable {
 
     /** Returns the TLS setup for connections between servers, or null if they use plaintext. */
     public PeerTls servers() {
-        boolean dials = config.tls().serversDial();
+        boolean outgoingUsesTls = config.tls().serversDial();
         return servers == null
                 ? null
-                : new PeerTls(servers, dials, !dials || config.tls().serverUnification());
+                : new PeerTls(
+                        servers,
+                        outgoingUsesTls,
+                        !outgoingUsesTls || config.tls().serverUnification());
     }
 
     /** Returns the AdminServer's TLS setup, or null if it accepts only plaintext. */
     public Https adminPort() {
-        return operators == null ? null : new Https(operators, config.admin().plainToo(), "the AdminServer");
+        return adminServer == null
+                ? null
+                : new Https(adminServer, config.admin().plainToo(), "the AdminServer");
     }
 
     /** Returns the TLS setup for {@code metricsProvider.httpsPort}, or null if that port is not opened. */
     public Https metricsPort() {
-        return scrapers == null
+        return metricsHttps == null
                 ? null
-                : new Https(scrapers, config.metrics().httpsTakesPlaintext(), "the metrics port");
+                : new Https(metricsHttps, config.metrics().httpsTakesPlaintext(), "the metrics port");
     }
 
     /** Returns the TLS setup for the secure client port, or null if this server has no stores for clients. */

@@ -10,11 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Reads {@code sessionSecretFile}. The configuration holds only the path, so no command that shows the configuration can show a secret. */
+/**
+ * Reads {@code sessionSecretFile}, which holds the secrets from which session passwords are derived. The configuration holds only the path,
+ * so no command that shows the configuration can show a secret.
+ */
 public final class SessionSecretFile {
     private static final int BYTES_MAX = 1 << 16;
 
-    /** The advice that follows a warning. Live sessions may have passwords that were derived from the uncorrected line. */
+    /**
+     * The advice that is appended to a warning about a line of the file. Simply correcting the line is unsafe, because the passwords of
+     * live sessions may have been derived from it.
+     */
     public static final String REMEDY =
             "Replace the secret by a rotation (docs/security/authentication.md#session-secret),"
                     + " because sessions that got their passwords from this line expire if you only correct it.";
@@ -22,9 +28,9 @@ public final class SessionSecretFile {
     private SessionSecretFile() {}
 
     /**
-     * The file is null if none is configured. Comments may have any encoding. Throws {@link InvalidSecrets} with the file and the
-     * cause.
+     * Reads the secrets. Comments in the file may have any encoding. Throws {@link InvalidSecrets} with the file and the cause.
      *
+     * @param file null if no file is configured
      * @param warnings receives a message for each line that is valid, but probably a mistake
      */
     public static SessionPasswords read(Path file, Consumer<String> warnings) {

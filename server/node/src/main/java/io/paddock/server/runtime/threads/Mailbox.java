@@ -5,8 +5,8 @@ import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
 /**
  * The work queue of one thread. Any thread may post an entry. The owner takes the entries, and sleeps while there are none.
  *
- * <p>The queue itself is unbounded. Its entries are batches, at most one for each burst of a client event loop, and the limit on
- * outstanding requests bounds the requests in them.
+ * <p>The queue itself is unbounded. Its size is still limited: client event loops post requests in batches, and the limit on outstanding
+ * requests bounds the total number of requests in those batches.
  */
 public final class Mailbox<T> {
 
@@ -16,13 +16,13 @@ public final class Mailbox<T> {
     private final WaitStrategy waiting;
     /** Set by the owner before its last check of the queue, and read by the threads that post. */
     private volatile boolean asleep;
-    /** Used by {@link #busyNanos}. Written by the owner, read by any thread. */
+    /** This field and the next three are used by {@link #busyNanos}. Written by the owner, read by any thread. */
     private volatile boolean owned;
 
     private volatile long ownedSinceNanos;
 
     private volatile long idleNanos;
-    /** 0 while the owner is awake. */
+    /** When the owner fell asleep; 0 while it is awake. */
     private volatile long asleepSinceNanos;
 
     /** Creates a mailbox whose owner parks while it is empty. */

@@ -2,7 +2,7 @@ package io.paddock.server.runtime.threads;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Parks the thread. For a thread whose only source of work is its mailbox. */
+/** Waits by parking the thread. Suitable for a thread whose only source of work is its mailbox. */
 final class ParkingWait implements WaitStrategy {
 
     private volatile Thread sleeper;

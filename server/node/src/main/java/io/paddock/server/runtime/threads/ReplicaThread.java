@@ -26,8 +26,10 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * The thread that owns the replica. It waits for inputs or the next tick, reads the clocks, and runs a step of the {@link
- * ReplicaDriver}. In an ensemble it waits on the connections to the other servers, and runs their I/O between steps.
+ * The thread that owns the {@link Replica}, which holds this server's tree and runs the replication protocol. The thread waits for inputs
+ * or the next timer tick, reads the clocks, and runs a step of the {@link ReplicaDriver}. A step processes the queued inputs, passes new
+ * proposals to the log, and applies commits. In an ensemble, the thread also runs the I/O of the connections to the other servers, between
+ * steps.
  *
  * <p>Any thread may call a method unless its comment says otherwise.
  */
@@ -35,13 +37,13 @@ public final class ReplicaThread {
 
     private static final String NAME = Paused.REPLICA;
     private static final long FOREVER_NANOS = TimeUnit.HOURS.toNanos(1);
-    private static final long END_TIMEOUT_MS = 10_000;
+    private static final long STOP_TIMEOUT_MS = 10_000;
 
     private final WaitStrategy waiting;
     private final Mailbox<ReplicaInput> mailbox;
     private final Thread thread;
     private final ServerClock clock;
-    private final TreeReadWriteLock gate;
+    private final TreeReadWriteLock treeLock;
     private final FailureHandler onFailure;
     private final Counters counters;
     private final StepMeter meter;
@@ -60,14 +62,14 @@ public final class ReplicaThread {
 
     private volatile boolean started;
 
-    /** May be set before the start. */
+    /** Set by {@link #stop}, possibly before the start. */
     private volatile boolean stopRequested;
 
     /** Set after a failure: the outstanding proposals will never be on disk. */
     private volatile boolean abandoned;
 
     /** Counted down after the last step. The thread then only runs the I/O of its connections. */
-    private final CountDownLatch stepsEnded = new CountDownLatch(1);
+    private final CountDownLatch stepsStopped = new CountDownLatch(1);
 
     /**
      * Creates the thread of a server, without starting it.
@@ -80,21 +82,21 @@ public final class ReplicaThread {
             int tickMs,
             long tickIntervalMs,
             ServerClock clock,
-            TreeReadWriteLock gate,
+            TreeReadWriteLock treeLock,
             Counters counters,
             FailureHandler onFailure,
             PeerLoop loop) {
         this.clock = clock;
-        this.gate = gate;
+        this.treeLock = treeLock;
         this.counters = counters;
         this.onFailure = onFailure;
         this.waiting = loop == null ? new ParkingWait() : new PeerLoopWait(loop);
         this.thread = loop == null ? new Thread(this::run, NAME) : loop.newDriver(NAME, this::run);
         this.mailbox = new Mailbox<>(waiting);
         this.meter = new StepMeter(counters, this::replica);
-        this.driver = new ReplicaDriver(tickMs, tickIntervalMs, gate, new Host(), meter);
+        this.driver = new ReplicaDriver(tickMs, tickIntervalMs, treeLock, new Host(), meter);
         // An empty event causes another step.
-        gate.wakeWriterBy(() -> post(() -> {}));
+        treeLock.wakeWriterBy(() -> post(() -> {}));
     }
 
     /** Adds an action that runs after each step. Call before the start. */
@@ -151,7 +153,10 @@ public final class ReplicaThread {
         return "owned by " + NAME + ", called from " + Thread.currentThread().getName();
     }
 
-    /** Returns the port for the clients of one serving period. */
+    /**
+     * Returns the callback through which the event loops submit requests. Each batch is tagged with the number of its serving period, an
+     * uninterrupted time in which this server serves clients (see {@code ServingPeriods}).
+     */
     public Submission.Port portOf(long period) {
         return batch -> mailbox.post(new ReplicaInput.Requests(batch, period, System.nanoTime()));
     }
@@ -171,7 +176,7 @@ public final class ReplicaThread {
         return space;
     }
 
-    /** Whether the leader understands Keeper's writes, as of the last step. */
+    /** Returns true if the leader supports the write operations of ClickHouse Keeper, as of the last step. */
     public boolean acceptsKeeperWrites() {
         return acceptsKeeperWrites;
     }
@@ -202,14 +207,17 @@ public final class ReplicaThread {
         mailbox.post(new ReplicaInput.LogSynced(zxid));
     }
 
-    /** Runs the action inside a step, unless the steps have ended. Actions of one thread run in the order of its calls. */
+    /**
+     * Runs the action inside a step, unless the thread has stopped running steps. Actions from one thread run in the order in which they
+     * were posted.
+     */
     public void post(Runnable action) {
-        if (!haveStepsEnded()) {
+        if (!haveStepsStopped()) {
             mailbox.post(new ReplicaInput.Event(action));
         }
     }
 
-    /** Runs a function inside a step. If it throws, it must have changed nothing. */
+    /** Runs a function inside a step, and returns its result. A function that throws must leave the replica unchanged. */
     public <T> CompletableFuture<T> ask(Function<Replica, T> query) {
         CompletableFuture<T> result = new CompletableFuture<>();
         post(() -> {
@@ -232,7 +240,7 @@ public final class ReplicaThread {
         return ask(current -> current.mayBeRead() ? current.tree().capture() : null);
     }
 
-    /** Ends the steps once all earlier requests are committed and applied. Later requests are dropped. */
+    /** Stops running steps once all earlier requests are committed and applied. Later requests are dropped. */
     public void stop() throws InterruptedException {
         mailbox.post(new ReplicaInput.Stop());
         stopRequested = true;
@@ -241,33 +249,33 @@ public final class ReplicaThread {
         }
         waiting.wake();
         if (!thread.equals(Thread.currentThread()) && thread.isAlive()) {
-            stepsEnded.await(END_TIMEOUT_MS, MILLISECONDS);
+            stepsStopped.await(STOP_TIMEOUT_MS, MILLISECONDS);
         }
     }
 
-    /** Ends the steps without waiting for outstanding proposals, after the log has failed. */
+    /** Stops running steps without waiting for outstanding proposals. Used after the log has failed. */
     public void abandon() throws InterruptedException {
         abandoned = true;
         stop();
     }
 
-    /** Waits for the thread to exit, if its steps have ended and its connections are closed. */
+    /** Waits for the thread to exit, if it has stopped running steps and its connections are closed. */
     public void awaitEnd() throws InterruptedException {
-        if (haveStepsEnded() && waiting.isOver() && !thread.equals(Thread.currentThread())) {
-            thread.join(END_TIMEOUT_MS);
+        if (haveStepsStopped() && waiting.isOver() && !thread.equals(Thread.currentThread())) {
+            thread.join(STOP_TIMEOUT_MS);
         }
     }
 
-    private boolean haveStepsEnded() {
-        return stepsEnded.getCount() == 0;
+    private boolean haveStepsStopped() {
+        return stepsStopped.getCount() == 0;
     }
 
     private void run() {
         try {
             reportFailureOf(this::runSteps);
         } finally {
-            gate.releaseDoor();
-            stepsEnded.countDown();
+            treeLock.releaseTurnstile();
+            stepsStopped.countDown();
             reportFailureOf(this::runConnectionsUntilClosed);
         }
     }
@@ -326,8 +334,8 @@ public final class ReplicaThread {
         }
 
         @Override
-        public boolean accepts(long ofTerm) {
-            return acceptsPeriod.test(ofTerm);
+        public boolean accepts(long period) {
+            return acceptsPeriod.test(period);
         }
     }
 }

@@ -10,7 +10,10 @@ import io.paddock.server.replica.stream.Applied;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Measures the replica's steps, mostly under the metric names of ZooKeeper's request processors. Owned by the replica thread. */
+/**
+ * Measures the steps (the iterations of the replica thread's loop), mostly under the metric names of ZooKeeper's request processors. Owned
+ * by the replica thread.
+ */
 final class StepMeter implements StepListener {
 
     private final Counters counters;
@@ -18,7 +21,7 @@ final class StepMeter implements StepListener {
     private long stepStartNanos;
     private long applyStartNanos;
 
-    /** The replica's counts at the previous apply. */
+    /** The leader's totals of queued and removed changes, as of the previous call of {@link #onApplied}. */
     private long changesQueued;
 
     private long changesRemoved;
@@ -70,7 +73,7 @@ final class StepMeter implements StepListener {
         changesRemoved = removed;
     }
 
-    /** The replica's counts restart from 0 with each role change, and after a restore. */
+    /** Returns the increase of a total. The totals restart from 0 with each role change, and after a restore. */
     private static long increase(long before, long now) {
         return now < before ? now : now - before;
     }

@@ -9,22 +9,22 @@ import java.util.concurrent.locks.StampedLock;
  * The read-write lock of the tree. Any number of client event loops may share it, each for a burst of requests. The replica thread
  * holds it exclusively for a batch of commits. No thread holds it during I/O.
  *
- * <p>While the replica neither holds nor awaits the lock, a loop acquires it with one atomic operation. A waiting replica holds a
- * second lock, {@code door}, which acts as a turnstile: later readers queue on it. So the replica gets the lock as soon as the current
- * readers have released it. Without {@code door}, overlapping readers could starve the replica. The replica may do other work while it
- * waits, and is woken when a reader unlocks. Not reentrant.
+ * <p>While the replica thread neither holds nor awaits the lock, a loop acquires it with one atomic operation. While the replica thread
+ * waits, it holds a second lock, {@code turnstile}, on which later readers queue. So it gets the lock as soon as the current readers have
+ * released it. Without the turnstile, overlapping readers could starve the replica thread. That thread may do other work while it waits,
+ * and is woken when a reader unlocks. Not reentrant.
  */
 public final class TreeReadWriteLock implements ReadGate, TreeLock {
 
     private final StampedLock lock = new StampedLock();
-    private final ReentrantLock door = new ReentrantLock();
-    private volatile boolean doorHeld;
+    private final ReentrantLock turnstile = new ReentrantLock();
+    private volatile boolean turnstileHeld;
 
     /** Accessed only by the replica thread. */
     private long writeStamp;
 
-    /** The action that wakes the replica. Null unless the replica holds {@code door} and is doing other work. */
-    private volatile Runnable callWriter;
+    /** The action that wakes the replica. Null unless the replica holds {@code turnstile} and is doing other work. */
+    private volatile Runnable pendingWakeUp;
 
     private Runnable wakeWriter = () -> {};
 
@@ -33,11 +33,11 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
     @Override
     @SuppressWarnings("LockNotBeforeTry") // The lock is taken only to wait until the writer releases it.
     public void enter() {
-        long stamp = doorHeld ? 0 : lock.tryReadLock();
+        long stamp = turnstileHeld ? 0 : lock.tryReadLock();
         if (stamp == 0) {
-            if (doorHeld) {
-                door.lock();
-                door.unlock();
+            if (turnstileHeld) {
+                turnstile.lock();
+                turnstile.unlock();
             }
             stamp = lock.readLock();
         }
@@ -47,9 +47,9 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
     @Override
     public void leave() {
         lock.unlockRead(stamps.get()[0]);
-        Runnable call = callWriter;
-        if (call != null) {
-            call.run();
+        Runnable wakeUp = pendingWakeUp;
+        if (wakeUp != null) {
+            wakeUp.run();
         }
     }
 
@@ -62,23 +62,26 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
     public void lockExclusive() {
         writeStamp = lock.tryWriteLock();
         if (writeStamp == 0) {
-            holdDoor();
+            acquireTurnstile();
             writeStamp = lock.writeLock();
         }
-        releaseDoor();
+        releaseTurnstile();
     }
 
-    /** After a failure, this thread holds {@code door} until it gets the lock or calls {@link #releaseDoor}. */
+    /**
+     * Tries to take the write lock. If that fails, this thread holds {@code turnstile} until it gets the lock or calls
+     * {@link #releaseTurnstile}.
+     */
     @Override
     public boolean tryLockExclusive() {
         writeStamp = lock.tryWriteLock();
         if (writeStamp == 0) {
-            holdDoor();
-            callWriter = wakeWriter;
-            writeStamp = lock.tryWriteLock(); // The last reader may have left before callWriter was set.
+            acquireTurnstile();
+            pendingWakeUp = wakeWriter;
+            writeStamp = lock.tryWriteLock(); // The last reader may have unlocked before pendingWakeUp was set.
         }
         if (writeStamp != 0) {
-            releaseDoor();
+            releaseTurnstile();
         }
         return writeStamp != 0;
     }
@@ -88,20 +91,20 @@ public final class TreeReadWriteLock implements ReadGate, TreeLock {
         lock.unlockWrite(writeStamp);
     }
 
-    @SuppressWarnings("LockNotBeforeTry") // The lock is held across steps of the replica thread.
-    private void holdDoor() {
-        if (!doorHeld) {
-            door.lock();
-            doorHeld = true;
+    @SuppressWarnings("LockNotBeforeTry") // The lock stays held after this method returns.
+    private void acquireTurnstile() {
+        if (!turnstileHeld) {
+            turnstile.lock();
+            turnstileHeld = true;
         }
     }
 
-    /** Releases {@code door}. Does nothing if this thread does not hold it. */
-    void releaseDoor() {
-        if (doorHeld && door.isHeldByCurrentThread()) {
-            callWriter = null;
-            doorHeld = false;
-            door.unlock();
+    /** Releases {@code turnstile}. Does nothing if this thread does not hold it. */
+    void releaseTurnstile() {
+        if (turnstileHeld && turnstile.isHeldByCurrentThread()) {
+            pendingWakeUp = null;
+            turnstileHeld = false;
+            turnstile.unlock();
         }
     }
 }

@@ -1,8 +1,8 @@
 /**
  * The thread that owns the replica, and the classes with which threads hand over work, wait, and share mutable data.
  *
- * <p>{@link ReplicaThread} runs the steps of the replica's driver. {@link Mailbox} queues a thread's work,
- * {@link WaitStrategy} decides how the thread waits for more, and {@link TreeReadWriteLock} keeps the tree from changing while
- * other threads read it. <b>Uses:</b> no other subpackage of {@code runtime}.
+ * <p>{@link ReplicaThread} feeds inputs to the replica in a loop. {@link Mailbox} queues a thread's work, {@link WaitStrategy} decides how
+ * the thread waits for more, and {@link TreeReadWriteLock} keeps the tree from changing while other threads read it. <b>Uses:</b> no other
+ * subpackage of {@code runtime}.
  */
 package io.paddock.server.runtime.threads;

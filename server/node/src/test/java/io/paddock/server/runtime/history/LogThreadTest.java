@@ -206,7 +206,7 @@ class LogThreadTest {
         proposals.forEach(proposal -> budget.onAccepted(proposal.bytes()));
         CompletableFuture<Long> logged = new CompletableFuture<>();
         LogThread thread = thread(Integer.MAX_VALUE);
-        thread.watchBy((log, bytes, afterTask) -> {
+        thread.setWatcher((log, bytes, afterTask) -> {
             logged.complete(bytes);
             return Long.MAX_VALUE;
         });

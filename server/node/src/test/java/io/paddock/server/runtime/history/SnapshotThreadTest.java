@@ -79,7 +79,7 @@ class SnapshotThreadTest {
 
     @Test
     void anOperatorGetsNoSnapshotOfATreeThatIsNotServed() throws Exception {
-        thread.captureForOperatorBy(() -> CompletableFuture.completedFuture(null));
+        thread.setOperatorCapture(() -> CompletableFuture.completedFuture(null));
         thread.tryRequest();
         CompletableFuture<DataAccess.WrittenSnapshot> asked = thread.take();
         captured.complete(tree.capture());
@@ -109,7 +109,7 @@ class SnapshotThreadTest {
     @Test
     void aTruncationAbortsTheSnapshotThatIsBeingWritten() throws Exception {
         tree.create(io.paddock.common.Path.of("/large"), new byte[1 << 20], Acl.OPEN, 0, -1, 1, 1);
-        thread.giveWayWhile(() -> {
+        thread.throttleWhile(() -> {
             changes.begin();
             return false;
         });

@@ -25,7 +25,7 @@ class SnapshotThrottleTest {
     void oneSlowFsyncDoesNotEnlargeThePieces() {
         pace.onForced(100_000);
         pace.onForced(100_000_000);
-        assertThat(pace.pieceBytes()).isEqualTo(SnapshotThrottle.PIECE_BYTES_MIN);
+        assertThat(pace.pieceBytes()).isEqualTo(SnapshotThrottle.CHUNK_BYTES_MIN);
     }
 
     @Test

@@ -46,7 +46,7 @@ class DiskBacklogBudgetTest {
 
     @Test
     void watchesAndConnectionsCountToo() {
-        assertThat((double) room.bytesBeside(tree, 40 * MB) / MB).isCloseTo(80, within(0.1));
+        assertThat((double) room.budgetBytes(tree, 40 * MB) / MB).isCloseTo(80, within(0.1));
     }
 
     private void writeTwoMegabytes() {
@@ -54,6 +54,6 @@ class DiskBacklogBudgetTest {
     }
 
     private void assertMegabytes(double expected) {
-        assertThat((double) room.bytesBeside(tree, 0) / MB).isCloseTo(expected, within(0.1));
+        assertThat((double) room.budgetBytes(tree, 0) / MB).isCloseTo(expected, within(0.1));
     }
 }

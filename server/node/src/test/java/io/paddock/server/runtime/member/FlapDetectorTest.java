@@ -24,7 +24,7 @@ class FlapDetectorTest {
         int told = 0;
         for (int i = 0; i < 100; i++) {
             stay(1, 7);
-            told += flaps.toBeTold(nowNanos) ? 1 : 0;
+            told += flaps.isWarningDue(nowNanos) ? 1 : 0;
         }
         assertThat(told).isEqualTo(2);
     }
@@ -34,8 +34,8 @@ class FlapDetectorTest {
         for (int i = 0; i < 4; i++) {
             stay(1, 7);
         }
-        assertThat(flaps.toBeTold(nowNanos)).isTrue();
-        assertThat(flaps.toBeTold(nowNanos + 1)).isFalse();
+        assertThat(flaps.isWarningDue(nowNanos)).isTrue();
+        assertThat(flaps.isWarningDue(nowNanos + 1)).isFalse();
     }
 
     @Test

@@ -48,7 +48,7 @@ class RoleLogTest {
     @Test
     void theReasonIncludesTheLastFailure() {
         fails(REFUSED, 1);
-        roleLog.look(REFUSED, TimeUnit.SECONDS.toNanos(2));
+        roleLog.updateReason(REFUSED, TimeUnit.SECONDS.toNanos(2));
         assertThat(roleLog.reason())
                 .isEqualTo("It has had no leader for 2 s and is LOOKING: " + REFUSED.why()
                         + "; the voters [2, 3] do not respond or cannot be reached");

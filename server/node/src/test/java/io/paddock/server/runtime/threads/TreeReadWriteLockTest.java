@@ -149,7 +149,7 @@ class TreeReadWriteLockTest {
         assertThat(gate.tryLockExclusive()).isFalse();
         Reader behind = new Reader("behind");
 
-        gate.releaseDoor();
+        gate.releaseTurnstile();
 
         await(behind.inside);
         behind.go.countDown();
