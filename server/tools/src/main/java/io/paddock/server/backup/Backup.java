@@ -48,7 +48,10 @@ record Backup(Path folder, Manifest manifest) {
         return bytes;
     }
 
-    /** Throws unless every file in the manifest exists with the right checksum, and no unlisted log file starts within the backup's zxids. */
+    /**
+     * Throws unless every file in the manifest exists with the right checksum, and every unlisted log file starts after the backup's last
+     * zxid.
+     */
     void check() throws BackupProblem, IOException {
         for (Manifest.Entry file : manifest.files()) {
             Path path = folder.resolve(file.path());
@@ -91,7 +94,7 @@ record Backup(Path folder, Manifest manifest) {
         return contradiction;
     }
 
-    /** Returns the names of files that the manifest does not list. An interrupted run may have left the next log file among them. */
+    /** Returns the names of files that the manifest does not list. One of them may be a log file that an interrupted backup run has written. */
     List<String> unlistedFiles() throws IOException {
         Set<String> known = manifest.files().stream().map(Manifest.Entry::path).collect(Collectors.toSet());
         try (Stream<Path> found = Files.list(files())) {
@@ -119,7 +122,10 @@ record Backup(Path folder, Manifest manifest) {
                 + " is missing. Use another copy of it, or an earlier backup.");
     }
 
-    /** Durably replaces the manifest and then the period. A crash in between leaves a period that is too short, but still correct. */
+    /**
+     * Durably writes the {@link Manifest}, and then the {@link Period}, which records the times that the backup can restore. After a crash
+     * between the two writes, the stored period is shorter than it could be, but still correct.
+     */
     void write(Period period) throws IOException {
         replace(Manifest.NAME, manifest.text());
         replace(Period.NAME, period.text(manifest));

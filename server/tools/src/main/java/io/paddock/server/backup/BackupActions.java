@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Executes a {@link BackupCall} and prints the result. Used by the main thread. */
+/** Executes a subcommand of {@code paddock backup} (a {@link BackupCall}) and prints the result. Used by the main thread. */
 public final class BackupActions {
 
     /**
@@ -123,7 +123,10 @@ public final class BackupActions {
         }
     }
 
-    /** The backup is complete, so a failure here is only a warning. */
+    /**
+     * Records the backup's time for the server's metric {@code backup_age_seconds}. The backup is already complete, so a failure here is
+     * only a warning.
+     */
     private void recordBackup(DataDirs directories, long startMs) {
         Path dataDir = directories.snapshots().toAbsolutePath().getParent();
         try {
@@ -169,7 +172,7 @@ public final class BackupActions {
 
     private RebuiltTree rebuild(Backup backup, Moment moment) throws BackupProblem, IOException {
         RebuiltTree rebuilt = RebuiltTree.of(backup, moment);
-        if (Boolean.FALSE.equals(rebuilt.digestFits())) {
+        if (Boolean.FALSE.equals(rebuilt.digestMatches())) {
             err.println(backup.folder()
                     + ": digest mismatch: the restored tree differs from the digest that the server logged."
                     + " Compare it with the server's data; ZooKeeper servers occasionally log wrong digests.");
@@ -201,7 +204,7 @@ public final class BackupActions {
             }
         }
         target.prepare(true);
-        List<Path> former;
+        List<Path> replacedFolders;
         long epoch;
         try (DirectoryLock lock = DirectoryLock.acquire(target)) {
             assert lock != null;
@@ -209,26 +212,28 @@ public final class BackupActions {
             epoch = chooseEpoch(
                     call,
                     replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder).newestEpoch(), knownUntilMs));
-            former = DataReplacement.run(target, epoch, disk -> {
+            replacedFolders = DataReplacement.run(target, epoch, disk -> {
                 List<Path> folders =
                         new HistoryReplacement(disk, target).replaceBy(rebuilt.tree(), epoch, knownUntilMs);
                 giveToDirectoryOwner(
                         SnapshotFile.list(disk, target.snapshots()).get(0).path());
                 return folders;
             });
-            former.forEach(this::giveToDirectoryOwner);
+            replacedFolders.forEach(this::giveToDirectoryOwner);
         }
         if (call.json) {
-            out.print(BackupJson.restored(backup, rebuilt, zxid, ephemerals, epoch, former));
+            out.print(BackupJson.restored(backup, rebuilt, zxid, ephemerals, epoch, replacedFolders));
             return;
         }
         out.println("Restored " + rebuilt.tree().size() + " znodes of " + Zxid.toHex(zxid) + ", "
                 + Manifest.timeOf(new Manifest.Point(zxid, rebuilt.timeMs())) + ", to " + target.snapshots());
         out.println("Sessions have ended, and " + ephemerals + " ephemerals with them: clients begin new ones.");
         out.println("The new epoch is " + epoch + ". In an ensemble, it must be the same on every server.");
-        if (!former.isEmpty()) {
+        if (!replacedFolders.isEmpty()) {
             out.println("The former files are in "
-                    + String.join(" and ", former.stream().map(Path::toString).toList()));
+                    + String.join(
+                            " and ",
+                            replacedFolders.stream().map(Path::toString).toList()));
         }
     }
 
@@ -249,7 +254,10 @@ public final class BackupActions {
         return call.epoch;
     }
 
-    /** Changes the file's owner. Otherwise the server's user could not read the owner-only files of a restore that root has run. */
+    /**
+     * Changes the file's owner to the owner of its directory. Restored files are readable only by their owner, so the server's user could
+     * otherwise not read them after a restore by root.
+     */
     private void giveToDirectoryOwner(Path path) {
         try {
             PrivateFiles.giveTo(path, Files.getOwner(path.toAbsolutePath().getParent()));

@@ -17,9 +17,10 @@ import java.util.List;
 public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
 
     /**
-     * Returns the backups of a folder that belong to the newest history, newest first. The list is empty for a folder that holds no backup.
+     * Returns the backups in a folder, newest first. The list is empty for a folder that holds no backup.
      *
-     * <p>A server that starts again with an empty data directory uses the same zxids for other transactions. The list ends before such a backup.
+     * <p>A server that restarts with an empty data directory begins a new transaction history, and reuses the old zxids for other
+     * transactions. Backups of an earlier history are therefore left out.
      */
     public static List<BackupFiles> newestFirst(Path folder) throws IOException {
         List<Backup> backups = backupsIn(folder);
@@ -40,7 +41,10 @@ public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
         return found;
     }
 
-    /** Timestamps alone are no proof: the newer snapshot may contain a znode that was written while the clock was ahead. */
+    /**
+     * Returns true if the zxids were reused between the two backups. Timestamps alone do not prove that, because the newer snapshot may
+     * contain a znode that was written while the clock was ahead.
+     */
     private static boolean belongsToAnotherHistory(Backup older, Backup newer) throws IOException {
         Manifest.Point last = older.manifest().last();
         Manifest.Point start = newer.manifest().first();

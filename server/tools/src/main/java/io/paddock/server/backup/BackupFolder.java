@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A folder of backups. Each backup has a subfolder that is named after its start time. An unfinished backup has a
- * prefix in its name, and the next writer deletes it.
+ * A folder of backups. Each backup has a subfolder that is named after its start time. The name of an unfinished backup starts with
+ * {@code unfinished-}, and the next backup run deletes that subfolder.
  */
 record BackupFolder(Path folder) {
 
@@ -132,7 +132,7 @@ record BackupFolder(Path folder) {
         return target;
     }
 
-    /** Renames the backup first, so that a failure leaves no partial backup for a restore to choose. */
+    /** Deletes a backup. It is first renamed to an unfinished backup, so that a restore cannot choose it if the deletion fails halfway. */
     static void remove(Path backup) throws IOException {
         Path unfinished = backup.resolveSibling(UNFINISHED + backup.getFileName());
         try (Stream<Path> files = Files.walk(backup)) {

@@ -37,7 +37,7 @@ final class BackupJson {
         return Json.line(json -> {
             begin(backup, json);
             json.writeNumberField("znodes", rebuilt.tree().size());
-            json.writeObjectField("digest_matches", rebuilt.digestFits());
+            json.writeObjectField("digest_matches", rebuilt.digestMatches());
             json.writeEndObject();
         });
     }
@@ -54,13 +54,13 @@ final class BackupJson {
 
     /** @param zxid the zxid of the restored state, before its sessions were closed */
     static String restored(
-            Backup backup, RebuiltTree rebuilt, long zxid, int ephemerals, long epoch, List<Path> former) {
+            Backup backup, RebuiltTree rebuilt, long zxid, int ephemerals, long epoch, List<Path> replacedFolders) {
         return Json.line(json -> {
             begin(backup, json);
             writeMoment(zxid, rebuilt.timeMs(), json);
             json.writeNumberField("znodes", rebuilt.tree().size());
             json.writeNumberField("ephemerals_deleted", ephemerals);
-            writePaths("former_files", former, json);
+            writePaths("former_files", replacedFolders, json);
             json.writeNumberField("epoch", epoch);
             json.writeEndObject();
         });

@@ -1,6 +1,6 @@
 package io.paddock.server.backup;
 
-/** A backup cannot be taken or used. The message is for the user, and nothing was changed. */
+/** Thrown if a backup cannot be taken or used. Nothing has been changed in that case. The message is written for the user. */
 final class BackupProblem extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Selects the backup that can restore a given moment, or explains why none can. The backups in one folder need not form one history: a
- * restore starts a new history, and the server may have purged the transactions between two backups.
+ * Selects the backup that can restore a given moment, or explains why none can. The backups in one folder need not form one continuous
+ * transaction history: a restore starts a new history, and the server may have purged the transactions between two backups.
  */
 final class BackupSelection {
 
@@ -37,14 +37,14 @@ final class BackupSelection {
     }
 
     private static Backup byZxid(List<Backup> backups, Moment moment) throws BackupProblem, IOException {
-        List<Backup> holding = backups.stream()
+        List<Backup> candidates = backups.stream()
                 .filter(backup -> backup.manifest().first().zxid() <= moment.zxid()
                         && moment.zxid() <= backup.manifest().last().zxid())
                 .toList();
-        if (holding.size() == 1) {
-            return holding.get(0);
-        } else if (holding.size() > 1) {
-            return unambiguous(holding, moment);
+        if (candidates.size() == 1) {
+            return candidates.get(0);
+        } else if (candidates.size() > 1) {
+            return unambiguous(candidates, moment);
         } else if (backups.stream()
                 .allMatch(backup -> moment.zxid() < backup.manifest().first().zxid())) {
             throw new BackupProblem("No backup goes back to " + moment + ": the earliest state is "
@@ -59,14 +59,14 @@ final class BackupSelection {
 
     /**
      * Returns the newest usable backup, or throws if the backups have different states for the moment. Zxids can repeat, because a server
-     * that restarts with an empty data directory reuses them. Times can overlap between two histories in backups of earlier releases, and
-     * in backups that were copied into one folder.
+     * that restarts with an empty data directory reuses them. Two backups of different histories can also cover the same time, if an
+     * earlier Paddock release wrote them or if they were copied into one folder.
      */
-    private static Backup unambiguous(List<Backup> holding, Moment moment) throws BackupProblem, IOException {
-        Backup newest = holding.get(holding.size() - 1);
+    private static Backup unambiguous(List<Backup> candidates, Moment moment) throws BackupProblem, IOException {
+        Backup newest = candidates.get(candidates.size() - 1);
         List<Backup> usable = new ArrayList<>();
         List<Long> digests = new ArrayList<>();
-        for (Backup backup : holding) {
+        for (Backup backup : candidates) {
             try {
                 digests.add(RebuiltTree.of(backup, moment).tree().digest());
                 usable.add(backup);

@@ -27,12 +27,13 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Copies a server's history into a backup. Meanwhile the server may run, roll its log, purge old files, or truncate its log at the leader's
- * request. Each instance is used once.
+ * Copies a server's snapshot and transactions into a backup. It extends the newest backup if possible, and otherwise starts a new one.
+ * Meanwhile the server may run, roll its log, purge old files, or truncate its log at the leader's request. Each instance is used once.
  *
- * <p>A log does not show that the server temporarily ran on other files, as it does between a restore and its undo. A run therefore covers
- * only the time since the server's snapshots have been in place. It also excludes any time that a backup of another history in the folder
- * covers.
+ * <p>The writer also records the backup's {@link Period}: the times for which the backup can restore the server's state. The server may
+ * temporarily have run on other data, for example after a restore that the operator later undid, and its log does not show this. The writer
+ * therefore adds to the period only the time since the server's snapshots have been in their directory. It also leaves out any time that is
+ * covered by a backup of a different transaction history in the same folder.
  */
 final class BackupWriter {
 
@@ -55,7 +56,7 @@ final class BackupWriter {
     private final CopyThrottle throttle;
     private final FileTimes fileTimes;
 
-    /** The earliest time that a new backup may cover. */
+    /** The earliest time in ms at which the period of a new backup may start. */
     private long earliestMs;
 
     /**
@@ -117,44 +118,45 @@ final class BackupWriter {
         startAfter(period);
         long snapshotBytes = Files.size(backup.snapshot().path());
         boolean tooLong = backup.bytes() - snapshotBytes > Math.max(LOG_BYTES_MIN, 2 * snapshotBytes);
-        // The backup has no last transaction to find in the server's log. Then only consecutive zxids within one epoch
-        // prove that nothing is missing.
-        boolean unsure =
+        // A backup with only a snapshot has no last transaction that could be compared with the server's log. Only
+        // consecutive zxids within one epoch then prove that no transaction is missing.
+        boolean mayHaveGap =
                 manifest.lastChecksum() == 0 && Zxid.epoch(manifest.last().zxid()) != Zxid.epoch(committedZxid);
-        if (unsure || backup.wasUsed()) {
+        if (mayHaveGap || backup.wasUsed()) {
             return null;
         }
-        Added added;
+        CopiedLog copied;
         try {
             if (manifest.lastChecksum() == 0 && !(period.isKnown() && serverStillHas(backup))) {
                 return null;
             }
             try (OpenLogs logs =
                     new OpenLogs(disk, source.logs(), manifest.last().zxid())) {
-                added = addLog(logs, backup.files(), manifest.last(), manifest.lastChecksum());
+                copied = addLog(logs, backup.files(), manifest.last(), manifest.lastChecksum());
             }
-        } catch (DamagedData | NoSuchFileException gone) {
-            return null; // The server has purged the next transactions. If they are lost, a new backup reports it.
+        } catch (DamagedData | NoSuchFileException purged) {
+            return null; // The next transactions were purged. If they are lost instead, the new backup reports it.
         }
-        if (added == null) {
+        if (copied == null) {
             return null;
         }
         List<Manifest.Entry> files = new ArrayList<>(manifest.files());
-        if (added.count > 0) {
-            files.add(entry(added.file));
+        if (copied.count > 0) {
+            files.add(entry(copied.file));
         }
         Backup longer = new Backup(
-                backup.folder(), new Manifest(manifest.first(), added.last, added.lastChecksum, List.copyOf(files)));
-        // If the history continues in spite of a restore, that restore was undone.
-        long sinceMs = Math.max(oldestSnapshotMs(), added.superseded ? 0 : lastRestoreMs());
-        Period extended = period.plus(sinceMs, untilMs(added));
+                backup.folder(), new Manifest(manifest.first(), copied.last, copied.lastChecksum, List.copyOf(files)));
+        // If the server's log still continues this backup although there was a restore, the operator has undone that
+        // restore. The time before the undo must not be added to the period.
+        long sinceMs = Math.max(oldestSnapshotMs(), copied.superseded ? 0 : lastRestoreMs());
+        Period extended = period.plus(sinceMs, untilMs(copied));
         longer.write(extended);
-        if (added.superseded) {
+        if (copied.superseded) {
             startAfter(extended);
         } else if (extended.isKnown()) {
             earliestMs = extended.last().fromMs(); // The history is the same, so the periods may overlap.
         }
-        return tooLong || added.superseded ? null : new BackupResult(longer, false, added.count);
+        return tooLong || copied.superseded ? null : new BackupResult(longer, false, copied.count);
     }
 
     private void startAfter(Period period) {
@@ -164,8 +166,8 @@ final class BackupWriter {
     }
 
     /**
-     * Returns the time since which the server has had these files. Only the oldest snapshot counts, because the server wrote the later
-     * ones.
+     * Returns the time since which the server has been running on its current data. Only the oldest snapshot counts, because the server
+     * itself wrote the later snapshots.
      */
     private long oldestSnapshotMs() throws IOException {
         long oldestMs = System.currentTimeMillis();
@@ -180,22 +182,22 @@ final class BackupWriter {
     }
 
     /**
-     * Returns the last time that a restore or its undo changed a before-restore folder. Needed because a restore over HTTP moves no
-     * snapshot.
+     * Returns the time of the last restore, or of the last undo of a restore. Both change a {@code before-restore-*} folder, which holds
+     * the replaced files. The times of the snapshots are not enough, because a restore through the AdminServer moves no snapshot.
      */
     private long lastRestoreMs() throws IOException {
         long lastMs = 0;
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(source.snapshots(), "before-restore-*")) {
-            for (Path former : folders) {
-                lastMs = Math.max(lastMs, fileTimes.inPlaceSinceMs(former));
+            for (Path restoreFolder : folders) {
+                lastMs = Math.max(lastMs, fileTimes.inPlaceSinceMs(restoreFolder));
             }
         }
         return lastMs;
     }
 
     /**
-     * Returns true if the server still has the exact snapshot of a backup without logs. Two restores can give different states the same
-     * zxid.
+     * For a backup that has only a snapshot, returns true if the server still has an identical snapshot. Comparing zxids is not enough,
+     * because two restores can give different states the same zxid.
      */
     private boolean serverStillHas(Backup backup) throws BackupProblem, IOException {
         Path original = source.snapshots().resolve(backup.snapshot().name());
@@ -204,15 +206,15 @@ final class BackupWriter {
     }
 
     /** Returns the end of the period. The server may apply a transaction before logging it, in which case the copy is not up to date. */
-    private long untilMs(Added added) {
+    private long untilMs(CopiedLog copied) {
         boolean noTransaction = committedZxid == Long.MAX_VALUE || Zxid.counter(committedZxid) == 0;
-        boolean current = !added.superseded && (noTransaction || added.last.zxid() == committedZxid);
+        boolean current = !copied.superseded && (noTransaction || copied.last.zxid() == committedZxid);
         // A time in the future comes from a wrong clock, and does not show when the transaction happened.
-        long lastTxnMs = added.last.timeMs() - 1;
+        long lastTxnMs = copied.last.timeMs() - 1;
         return Math.max(lastTxnMs > System.currentTimeMillis() ? 0 : lastTxnMs, current ? committedAtMs : 0);
     }
 
-    /** A transaction from a clock that was ahead must not move the start of the period into the future. */
+    /** Limits the time to the present. A timestamp from a clock that was ahead must not move the start of the period into the future. */
     private static long notInFuture(long txnTimeMs) {
         return Math.min(txnTimeMs, System.currentTimeMillis());
     }
@@ -229,7 +231,7 @@ final class BackupWriter {
                 try (OpenLogs logs = new OpenLogs(disk, source.logs(), snapshot.zxid() + 1)) {
                     long inPlaceMs = fileTimes.inPlaceSinceMs(snapshot.path());
                     SnapshotFile copy = copy(snapshot, files);
-                    SnapshotReader.Facts facts = factsOf(copy, problems);
+                    SnapshotReader.Facts facts = readFactsIfUsable(copy, problems);
                     if (facts != null) {
                         return finish(logs, unfinished, copy, facts, inPlaceAfterCopyMs(snapshot, inPlaceMs));
                     }
@@ -249,8 +251,11 @@ final class BackupWriter {
         }
     }
 
-    /** Reads the snapshot's facts. If a backup cannot start from this snapshot, adds the reason to {@code problems} and returns null. */
-    private SnapshotReader.Facts factsOf(SnapshotFile copy, List<String> problems) {
+    /**
+     * Reads the zxid and the time of the newest change in the snapshot. If a backup cannot start from this snapshot, adds the reason to
+     * {@code problems} and returns null.
+     */
+    private SnapshotReader.Facts readFactsIfUsable(SnapshotFile copy, List<String> problems) {
         try {
             SnapshotReader.Facts facts = SnapshotReader.facts(disk, copy);
             if (facts.newestZxid() <= committedZxid) {
@@ -267,21 +272,21 @@ final class BackupWriter {
             OpenLogs logs, Path unfinished, SnapshotFile snapshot, SnapshotReader.Facts facts, long inPlaceMs)
             throws BackupProblem, IOException {
         Point first = new Point(snapshot.zxid(), facts.newestTimeMs());
-        Added added = addLog(logs, snapshot.path().getParent(), first, 0);
-        if (added == null || added.last.zxid() < facts.newestZxid()) {
+        CopiedLog copied = addLog(logs, snapshot.path().getParent(), first, 0);
+        if (copied == null || copied.last.zxid() < facts.newestZxid()) {
             throw new BackupProblem("The log in " + source.logs() + " does not continue after " + snapshot.name()
                     + ". Is this the dataLogDir of the server?");
         }
         List<Manifest.Entry> files = new ArrayList<>();
         files.add(entry(snapshot.path()));
-        if (added.count > 0) {
-            files.add(entry(added.file));
+        if (copied.count > 0) {
+            files.add(entry(copied.file));
         }
-        Manifest manifest = new Manifest(first, added.last, added.lastChecksum, List.copyOf(files));
+        Manifest manifest = new Manifest(first, copied.last, copied.lastChecksum, List.copyOf(files));
         Backup backup = new Backup(unfinished, manifest);
         long fromMs = Math.max(Math.max(earliestMs, lastRestoreMs()), Math.max(inPlaceMs, notInFuture(first.timeMs())));
-        backup.write(new Period(fromMs, untilMs(added)));
-        return new BackupResult(new Backup(folder.finish(unfinished), manifest), true, added.count);
+        backup.write(new Period(fromMs, untilMs(copied)));
+        return new BackupResult(new Backup(folder.finish(unfinished), manifest), true, copied.count);
     }
 
     /** Copies the file byte for byte, whether or not it is compressed. */
@@ -300,11 +305,13 @@ final class BackupWriter {
     }
 
     /**
+     * The transactions that {@link #addLog} has copied.
+     *
      * @param file null if there was nothing to add
-     * @param superseded true if the server has a later snapshot that this log does not reach, as after a restore or after it received
-     *     the leader's snapshot
+     * @param superseded true if the server has a later snapshot that this log does not reach, as after a restore or after it received the
+     *     leader's snapshot
      */
-    private record Added(Path file, long count, Point last, long lastChecksum, boolean superseded) {}
+    private record CopiedLog(Path file, long count, Point last, long lastChecksum, boolean superseded) {}
 
     /**
      * Copies the transactions after {@code last} into a new log file.
@@ -313,22 +320,23 @@ final class BackupWriter {
      *     successor
      * @return null if the server's log does not continue from {@code last}
      */
-    private Added addLog(OpenLogs logs, Path files, Point last, long lastChecksum) throws IOException {
-        boolean known = lastChecksum == 0;
+    private CopiedLog addLog(OpenLogs logs, Path files, Point last, long lastChecksum) throws IOException {
+        boolean continuesBackup = lastChecksum == 0;
         Point newest = last;
         long newestChecksum = lastChecksum;
         long count = 0;
         Path file = null;
         LogCopy copy = null;
         NavigableSet<Long> snapshots = snapshotZxids();
-        try (TxnLogReader reader = TxnLogReader.following(logs, source.logs(), known ? last.zxid() : last.zxid() - 1)) {
+        try (TxnLogReader reader =
+                TxnLogReader.following(logs, source.logs(), continuesBackup ? last.zxid() : last.zxid() - 1)) {
             while (next(reader, snapshots) && reader.zxid() <= committedZxid) {
                 byte[] payload = reader.payload();
                 if (reader.zxid() <= last.zxid()) {
-                    known |= LogCopy.checksum(payload) == lastChecksum;
+                    continuesBackup |= LogCopy.checksum(payload) == lastChecksum;
                     continue;
                 }
-                if (!known) {
+                if (!continuesBackup) {
                     return null;
                 }
                 if (!snapshots
@@ -354,7 +362,9 @@ final class BackupWriter {
                 copy.close();
             }
         }
-        return known ? new Added(file, count, newest, newestChecksum, snapshots.higher(newest.zxid()) != null) : null;
+        return continuesBackup
+                ? new CopiedLog(file, count, newest, newestChecksum, snapshots.higher(newest.zxid()) != null)
+                : null;
     }
 
     /** Reads the next transaction. A gap that is followed by a snapshot is not an error; it marks the end of this history's log. */

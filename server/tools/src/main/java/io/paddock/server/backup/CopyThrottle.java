@@ -2,7 +2,7 @@ package io.paddock.server.backup;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Limits the rate of a copy, to leave disk bandwidth for the running server's log. Used by one thread. */
+/** Limits the rate of a copy, to leave disk bandwidth for the transaction log of the running server. Used by one thread. */
 final class CopyThrottle {
 
     /** Does not limit the rate. */
@@ -24,10 +24,10 @@ final class CopyThrottle {
         }
         bytes += count;
         long dueNanos = (long) (bytes * 1e9 / bytesPerSecond);
-        for (long early = dueNanos - (System.nanoTime() - startNanos);
-                early > 1_000_000;
-                early = dueNanos - (System.nanoTime() - startNanos)) {
-            LockSupport.parkNanos(early);
+        for (long aheadNanos = dueNanos - (System.nanoTime() - startNanos);
+                aheadNanos > 1_000_000;
+                aheadNanos = dueNanos - (System.nanoTime() - startNanos)) {
+            LockSupport.parkNanos(aheadNanos);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 
 /**
- * Returns the time since which a file has been at its path. Tests replace it, because no program can set a file's
+ * Determines when a file was last written or moved to its path. Tests replace the implementation, because a program cannot set a file's
  * ctime.
  */
 interface FileTimes {

@@ -13,12 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lists the files of a backup, in a text format that {@code sha256sum -c} also reads. The last line has the checksum of
- * the earlier lines, which reveals a truncated manifest. Immutable.
+ * Lists the files of a backup, in a text format that {@code sha256sum -c} also reads. The last line has the checksum of the earlier lines,
+ * which reveals a truncated manifest. Immutable.
  *
- * @param first the state of the snapshot
+ * @param first the zxid and the time of the backup's snapshot
  * @param last the last transaction
- * @param lastChecksum identifies the last transaction in the server's log; 0 if the backup has only a snapshot
+ * @param lastChecksum the checksum of the last transaction, used to recognize it in the server's log; 0 if the backup has only a snapshot
  * @param files relative to the backup's folder, in the order in which they were added
  */
 record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {

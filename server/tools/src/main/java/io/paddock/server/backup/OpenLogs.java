@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A read-only view of the log files that a copy needs. It keeps them open, so they stay readable if the server purges them during a long copy.
- * Files that the server creates later are not in the view.
+ * A read-only view of the log files that a backup needs. It keeps them open, so they stay readable if the server purges them during a long
+ * copy. Files that the server creates later are not in the view.
  *
  * <p>Used by one thread.
  */
 final class OpenLogs implements Disk, Closeable {
 
-    /** Well below the usual limit on open files. Any further files are opened only when they are read, but they are the last to be purged. */
+    /**
+     * The maximum number of files to keep open, well below the usual limit of a process. Any newer files are opened only when they are
+     * read. That is a small risk, because the server purges the oldest files first.
+     */
     private static final int OPEN_MAX = 2_000;
 
     private final Disk disk;
@@ -55,7 +58,7 @@ final class OpenLogs implements Disk, Closeable {
 
     @Override
     public DiskFile read(Path file) throws IOException {
-        return open.containsKey(file) ? new Borrowed(open.get(file)) : disk.read(file);
+        return open.containsKey(file) ? new NonClosingFile(open.get(file)) : disk.read(file);
     }
 
     @Override
@@ -120,7 +123,7 @@ final class OpenLogs implements Disk, Closeable {
     }
 
     /** A view of an open file that ignores {@code close()}, so the file stays open for the next reader. */
-    private record Borrowed(DiskFile file) implements DiskFile {
+    private record NonClosingFile(DiskFile file) implements DiskFile {
 
         @Override
         public long size() throws IOException {

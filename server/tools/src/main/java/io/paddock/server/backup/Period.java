@@ -15,11 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The times to which a backup can restore the server.
+ * The time ranges for which a backup can restore the server's state.
  *
- * <p>The period starts when the snapshot was the server's current state. That time cannot be derived from the snapshot's znodes, because a
- * deletion or a restore leaves no timestamp in them. The period ends when the server last confirmed that the backup has all its
- * transactions. The period has a gap wherever the server may have run on other files.
+ * <p>The period starts at the earliest time at which the snapshot is known to have been the server's current state. That time cannot be
+ * derived from the snapshot's znodes, because a deletion or a restore leaves no timestamp in them. The period ends when the server last
+ * confirmed that the backup has all its transactions. The period has a gap wherever the server may have run on other data, for example
+ * after a restore that was later undone.
  *
  * <p>The file {@code PERIOD} holds one line: the last zxid, the start and end of each range, and the SHA-256 of these numbers and the
  * snapshot's checksum. It is separate from the manifest because earlier releases refuse a manifest with an unknown line. It stays valid
@@ -86,7 +87,10 @@ record Period(List<Range> ranges) {
         }
     }
 
-    /** Derives the period from the log. It excludes the last transaction's millisecond, in which the server may have committed more. */
+    /**
+     * Derives the period from the log. The period ends 1 ms before the last transaction, because the server may have committed further
+     * transactions in the same millisecond.
+     */
     private static Period ofTransactions(Backup backup) throws IOException {
         Manifest manifest = backup.manifest();
         try (TxnLogReader log = TxnLogReader.following(
@@ -94,7 +98,7 @@ record Period(List<Range> ranges) {
             boolean hasLog = manifest.last().zxid() > manifest.first().zxid() && log.next();
             long fromMs = hasLog ? LoggedTxn.decode(log.payload()).header().timeMs() : Long.MAX_VALUE;
             return new Period(fromMs, manifest.last().timeMs() - 1);
-        } catch (DamagedData | NoSuchFileException damaged) {
+        } catch (DamagedData | NoSuchFileException corrupt) {
             // One corrupt backup must not prevent a restore from the others. The verify command reports the corruption.
             return new Period(Long.MAX_VALUE, 0);
         }
@@ -134,7 +138,7 @@ record Period(List<Range> ranges) {
     private String text(Manifest manifest, long lastZxid) {
         StringBuilder numbers = new StringBuilder(lastZxid + " ");
         ranges.forEach(range -> numbers.append(range.fromMs() + " " + range.untilMs() + " "));
-        String signed = numbers + manifest.files().get(0).sha256();
-        return numbers + Sha256.of(signed.getBytes(StandardCharsets.UTF_8)) + "\n";
+        String checksummed = numbers + manifest.files().get(0).sha256();
+        return numbers + Sha256.of(checksummed.getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 }

@@ -19,9 +19,9 @@ import java.io.IOException;
  * The tree at a given moment, rebuilt from a backup's snapshot and the transactions up to that moment.
  *
  * @param timeMs the time of the last applied transaction
- * @param digestFits whether the tree matches the digest that the server logged at that point; null if unknown
+ * @param digestMatches whether the tree matches the digest that the server logged at that point; null if unknown
  */
-record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
+record RebuiltTree(Tree tree, long timeMs, Boolean digestMatches) {
 
     /** The largest difference between the clocks of two leaders that counts as normal skew. */
     private static final long CLOCK_SKEW_MS_MAX = 10_000;
@@ -34,7 +34,7 @@ record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
         Tree tree = SnapshotReader.read(disk, backup.snapshot()).tree();
         tree.lastZxid(manifest.first().zxid());
         long timeMs = manifest.first().timeMs();
-        Boolean fits = null;
+        Boolean matches = null;
         boolean startsEpoch = false;
         try (TxnLogReader reader =
                 TxnLogReader.following(disk, backup.files(), manifest.first().zxid())) {
@@ -50,7 +50,7 @@ record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
                 Apply.replay(tree, logged);
                 timeMs = logged.header().timeMs();
                 if (!(logged.txn() instanceof Txn.Failure)) {
-                    fits = logged.digest() == null ? null : logged.digest().treeDigest() == tree.digest();
+                    matches = logged.digest() == null ? null : logged.digest().treeDigest() == tree.digest();
                 }
             }
         }
@@ -73,39 +73,40 @@ record RebuiltTree(Tree tree, long timeMs, Boolean digestFits) {
                             + ". If the ACL was set while the snapshot was written, choose a later time or zxid. JVMFLAGS=-Dpaddock.trustMissingAcls=true restores such znodes with an ACL that denies all access.");
         }
         tree.restored();
-        return new RebuiltTree(tree, timeMs, fits);
+        return new RebuiltTree(tree, timeMs, matches);
     }
 
     /**
      * Throws if the requested time is ambiguous. After a clock was set back, the log contains the same times twice, and it does not show
-     * whether the clock was wrong before or after the step.
+     * whether the clock was wrong before or after it was set back.
      */
     private static void requireNoEarlierTime(
-            TxnLogReader rest, Backup backup, Moment moment, long firstChoice, TxnHeader firstOmitted)
+            TxnLogReader rest, Backup backup, Moment moment, long earliestCandidateZxid, TxnHeader firstOmitted)
             throws BackupProblem, IOException {
-        long lastChoice = firstChoice;
-        long lastAhead = firstOmitted.zxid();
+        long latestCandidateZxid = earliestCandidateZxid;
+        long lastZxidBeforeClockStep = firstOmitted.zxid();
         boolean steppedBack = false;
         while (rest.next() && rest.zxid() <= backup.manifest().last().zxid()) {
             long timeMs = TxnHeader.read(new WireInput(rest.payload())).timeMs();
             if (timeMs <= moment.timeMs()) {
-                lastChoice = rest.zxid();
+                latestCandidateZxid = rest.zxid();
             }
             steppedBack |= timeMs < firstOmitted.timeMs() - CLOCK_SKEW_MS_MAX;
             if (!steppedBack) {
-                lastAhead = rest.zxid();
+                lastZxidBeforeClockStep = rest.zxid();
             }
         }
-        if (lastChoice != firstChoice) {
+        if (latestCandidateZxid != earliestCandidateZxid) {
             throw new BackupProblem("The time " + moment + " is ambiguous: the times of the transactions in "
-                    + backup.folder() + " go back. Use --zxid " + Zxid.toHex(lastChoice)
-                    + " if a clock was ahead and has been corrected, or --zxid " + Zxid.toHex(firstChoice)
+                    + backup.folder() + " go back. Use --zxid " + Zxid.toHex(latestCandidateZxid)
+                    + " if a clock was ahead and has been corrected, or --zxid " + Zxid.toHex(earliestCandidateZxid)
                     + " if a clock fell behind later.");
         }
         if (steppedBack) {
             throw new BackupProblem("The time " + moment + " is ambiguous: the next transactions in "
                     + backup.folder() + " may be older than their times, because a clock was set back after them."
-                    + " Use --zxid " + Zxid.toHex(firstChoice) + " to omit them, or --zxid " + Zxid.toHex(lastAhead)
+                    + " Use --zxid " + Zxid.toHex(earliestCandidateZxid) + " to omit them, or --zxid "
+                    + Zxid.toHex(lastZxidBeforeClockStep)
                     + " to include them.");
         }
     }
